@@ -48,6 +48,8 @@ class ArchitectureTest {
             "services",
             "rollouts",
             "doctor",
+            "usage",
+            "schema",
             "net",
             "security",
             "tcp",
@@ -85,16 +87,20 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage net wire state protocol client.text
         security   | security api client
-        tcp        | tcp doctor history rollouts services requests api net security host wire storage protocol client
+        tcp        | tcp usage doctor history rollouts services requests api net \
+                     security host wire storage protocol client
         history    | history api net storage state protocol client
-        host       | host history api net wire storage state protocol client
+        host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup history api host storage state protocol client
-        requests   | requests doctor backup history rollouts services api security host wire state protocol client
+        requests   | requests usage schema doctor backup history rollouts services api security \
+                     host wire state protocol client
         services   | services api net security host wire protocol client
-        rollouts   | rollouts services api net security host wire state protocol client
+        rollouts   | rollouts usage services api net security host wire state protocol client
         doctor     | doctor api security host wire state protocol client
-            net        | net client
+        usage      | usage api net host wire storage state protocol client
+        schema     | schema api state client
+        net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node

@@ -59,7 +59,7 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
     /// @param key the key or prefix that the client reads, which can be wider than that of the question
     /// @param write the id of the write that the client has received, for a prefix the newest one. Empty if there
     ///     was no value, or if the member does not know it
-    /// @param command present for [Kind#COMMAND]
+    /// @param command present for [Kind#COMMAND], and for an hour after a watcher has ended with a failure
     public record Client(
             String name,
             String key,
@@ -100,7 +100,8 @@ public record KeyUsage(String key, boolean isPrefix, List<Host> hosts) {
 
     /// The command of a watcher.
     ///
-    /// @param reason empty unless the command has failed
+    /// @param reason why the command has failed. A failure with staged values stays here for an hour, also if the
+    ///     command has applied the stable values again
     /// @param output the last lines of a failed command; empty if they are hidden
     /// @param isOutputHidden whether there is output that the asking client may not see
     public record Command(String program, CommandState state, String reason, String output, boolean isOutputHidden) {}

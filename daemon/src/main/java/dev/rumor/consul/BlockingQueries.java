@@ -36,10 +36,20 @@ final class BlockingQueries {
 
         /// Runs on the HTTP event loop. The future can complete on any thread.
         CompletableFuture<Reading> read();
+
+        /// Whether the node notes who reads. Only clients with the same name then share a computation.
+        default boolean notesClient() {
+            return false;
+        }
     }
 
     private record Key(
-            String route, String name, Map<String, List<String>> parameters, Rights rights, long fingerprint) {}
+            String route,
+            String name,
+            Map<String, List<String>> parameters,
+            Rights rights,
+            String client,
+            long fingerprint) {}
 
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
@@ -65,6 +75,7 @@ final class BlockingQueries {
                 request.name(),
                 Map.copyOf(parameters),
                 request.rights(),
+                query.notesClient() ? request.userAgent() : "",
                 ConsulIndex.fingerprint(known));
         // Clients that have started together must not return together.
         long jitter = ThreadLocalRandom.current().nextLong(nanos / 16 + 1);

@@ -5,6 +5,7 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.security.Rights;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.HttpError;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.List;
 
 /// A request that has passed the rules that all paths share.
@@ -50,6 +51,15 @@ record ConsulRequest(String route, ApiRequest http, Session session) {
 
     WriteNote note() {
         return new WriteNote(parameter("author"), parameter("message"));
+    }
+
+    String userAgent() {
+        return http.header(HttpHeaderNames.USER_AGENT).orElse("");
+    }
+
+    /// The session for reads of keys.
+    Session reader() {
+        return session.named(userAgent());
     }
 
     Rights rights() {

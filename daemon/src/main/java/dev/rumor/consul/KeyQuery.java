@@ -30,11 +30,16 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
         if (request.has("keys")) {
             // Consul also accepts the spelling of its first releases.
             String separator = request.parameter(request.has("separator") ? "separator" : "seperator");
-            return new KeyQuery(request.session(), request.name(), Form.NAMES, separator);
+            return new KeyQuery(request.reader(), request.name(), Form.NAMES, separator);
         } else if (request.has("recurse")) {
-            return new KeyQuery(request.session(), request.name(), Form.PAIRS, "");
+            return new KeyQuery(request.reader(), request.name(), Form.PAIRS, "");
         }
-        return new KeyQuery(request.session(), KvEndpoint.key(request), request.has("raw") ? Form.RAW : Form.PAIR, "");
+        return new KeyQuery(request.reader(), KvEndpoint.key(request), request.has("raw") ? Form.RAW : Form.PAIR, "");
+    }
+
+    @Override
+    public boolean notesClient() {
+        return true;
     }
 
     @Override
@@ -48,10 +53,10 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
         if (form == Form.PAIRS || form == Form.NAMES) {
             return compute(isSmall(view.list(key)), () -> list(view));
         }
-        Optional<AttributedValue> found = view.get(key);
+        Optional<AttributedValue> found = view.read(key);
         return compute(
                 found.isEmpty() || size(found.get()) <= Worker.MAX_LOOP_BYTES,
-                () -> new Reading(single(found), () -> view.awaitChange(key, false)));
+                () -> new Reading(single(found), () -> view.blockedUntil(view.awaitChange(key, false), key, false)));
     }
 
     private static CompletableFuture<Reading> compute(boolean isSmall, Supplier<Reading> task) {
@@ -87,15 +92,16 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
     }
 
     private Reading list(KeyView view) {
-        Iterator<AttributedValue> values = view.list(key);
+        Iterator<AttributedValue> values = form == Form.PAIRS ? view.readAll(key) : view.readNames(key);
         if (!values.hasNext() && form == Form.PAIRS) {
             // Spring watches its prefixes in turn, so an empty one must end when any other key changes.
             return new Reading(
-                    QueryResult.notFound(ConsulIndex.of(Instant.EPOCH, view.hash())), () -> view.awaitChange("", true));
+                    QueryResult.notFound(ConsulIndex.of(Instant.EPOCH, view.hash())),
+                    () -> view.blockedUntil(view.awaitChange("", true), key, true));
         }
         QueryResult result =
                 values.hasNext() || key.isEmpty() ? new Listing().encode(values) : single(Optional.empty());
-        return new Reading(result, () -> view.awaitChange(key, true));
+        return new Reading(result, () -> view.blockedUntil(view.awaitChange(key, true), key, true));
     }
 
     /// Computes the index while it encodes the keys.

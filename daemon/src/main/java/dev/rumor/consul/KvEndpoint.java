@@ -145,7 +145,7 @@ final class KvEndpoint {
             throws InterruptedException {
         long start = System.nanoTime();
         do {
-            Transaction transaction = new Transaction(request.session().view().join(), request.rights(), operations);
+            Transaction transaction = new Transaction(request.reader().view().join(), request.rights(), operations);
             // Encoding can fail, and then nothing may be stored.
             ApiResponse response =
                     Worker.RESPONSES.run(() -> encoder.apply(transaction)).join();

@@ -69,8 +69,8 @@ final class Transaction {
             case "set" -> set(operation);
             case "delete" -> delete(key);
             case "delete-tree" -> deleteTree(key);
-            case "get" -> find(key).ifPresentOrElse(results::add, () -> fail("key %s doesn't exist", key));
-            case "get-or-empty" -> results.add(find(key).orElse(KeyPair.of(key, new byte[0], 0, Instant.EPOCH)));
+            case "get" -> read(key).ifPresentOrElse(results::add, () -> fail("key %s doesn't exist", key));
+            case "get-or-empty" -> results.add(read(key).orElse(KeyPair.of(key, new byte[0], 0, Instant.EPOCH)));
             case "get-tree" -> getTree(key);
             case "check-not-exists" -> find(key).ifPresent(pair -> fail("key %s exists", key));
             case "check-index" -> checkIndex(key, operation.index());
@@ -95,6 +95,11 @@ final class Transaction {
 
     private Optional<KeyPair> find(String key) {
         return writes.getOrDefault(key, view.get(key).map(KeyPair::of));
+    }
+
+    /// Unlike a condition, this makes the client a user of the key.
+    private Optional<KeyPair> read(String key) {
+        return writes.containsKey(key) ? find(key) : view.read(key).map(KeyPair::of);
     }
 
     /// Empty if the key does not exist.
@@ -132,7 +137,7 @@ final class Transaction {
 
     private void getTree(String prefix) {
         int start = results.size();
-        view.list(prefix).forEachRemaining(stored -> {
+        view.readAll(prefix).forEachRemaining(stored -> {
             if (!writes.containsKey(stored.value().key())) {
                 results.add(KeyPair.of(stored));
                 JsonBytes.checkSize((long) results.size() * KeyQuery.PAIR_BYTES);

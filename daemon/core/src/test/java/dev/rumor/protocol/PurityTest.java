@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class PurityTest {
 
     private static final List<ArchRule> RULES =
-            PurityRules.of("dev\\.rumor\\.protocol(\\.(version|log|cluster|health|liveness|message))?", Set.of());
+            PurityRules.of("dev\\.rumor\\.protocol(\\.(version|log|cluster|health|liveness|message|query))?", Set.of());
 
     private static JavaClasses protocol() throws URISyntaxException {
         Path classes = Path.of(

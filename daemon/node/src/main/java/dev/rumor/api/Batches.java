@@ -17,4 +17,25 @@ public interface Batches<T> extends AutoCloseable {
     /// Call this when the client has gone away. A requested batch is then empty.
     @Override
     void close();
+
+    /// Returns the same stream. The observer sees each batch before its receiver does.
+    default Batches<T> peek(Consumer<T> observer) {
+        Batches<T> source = this;
+        return new Batches<>() {
+            @Override
+            public void next(Consumer<T> receiver) {
+                source.next(observer.andThen(receiver));
+            }
+
+            @Override
+            public boolean isPermitted() {
+                return source.isPermitted();
+            }
+
+            @Override
+            public void close() {
+                source.close();
+            }
+        };
+    }
 }

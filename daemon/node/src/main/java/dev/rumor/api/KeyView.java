@@ -20,6 +20,18 @@ public interface KeyView {
     /// Like [#list(String)], but skips the keys before `from` without visiting them.
     Iterator<AttributedValue> list(String prefix, String from);
 
+    /// Like [#get], for a value that the client receives. Only the `read` methods make it a user of keys.
+    Optional<AttributedValue> read(String key);
+
+    /// Like [#list(String)], for values that the client receives.
+    Iterator<AttributedValue> readAll(String prefix);
+
+    /// Like [#readAll], if the client receives only the keys.
+    Iterator<AttributedValue> readNames(String prefix);
+
+    /// The client has read a key or a prefix, and counts as its watcher until the future ends. Returns this future.
+    <T> CompletableFuture<T> blockedUntil(CompletableFuture<T> change, String key, boolean isPrefix);
+
     /// All keys with a prefix, for a client that has the right `set` for the whole prefix. The client may lack the
     /// right `get`, so it must not learn the result.
     Iterator<String> keysToDelete(String prefix);

@@ -17,6 +17,8 @@ import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.records.LogReader;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +58,7 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     private final BroadcastQueue broadcasts;
 
     ApplicationSession(NodeRequests parts) {
-        super(parts, APPLICATION, NO_LIMIT);
+        super(parts, APPLICATION, NO_LIMIT, ReadMode.DEFAULT.named("application"), false);
         this.window = new WriteWindow(parts.node());
         this.broadcasts = new BroadcastQueue(parts.node(), parts.handler(), window);
     }
@@ -66,13 +68,15 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         if (!parts.keys().isOwnWrite(key)) {
             awaitKeys();
         }
-        return keys.find(key);
+        return keys.read(key);
     }
 
     @Override
     public List<KeyValue> listStored(String prefix) {
         awaitKeys();
-        return keys.stream(prefix).toList();
+        List<KeyValue> values = new ArrayList<>();
+        keys.readAll(prefix).forEachRemaining(values::add);
+        return Collections.unmodifiableList(values);
     }
 
     private void awaitKeys() {

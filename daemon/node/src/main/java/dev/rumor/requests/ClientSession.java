@@ -16,7 +16,6 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyUsage;
@@ -28,13 +27,14 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.rollouts.CommandGates;
 import dev.rumor.state.entry.Change;
 import java.time.Duration;
 import java.util.Iterator;
@@ -59,16 +59,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     /// A little longer, because the event loop reports more exactly why a request for keys is late.
     private final Duration keyLimit;
 
-    ClientSession(NodeRequests parts, Principal client, Duration maxWait) {
-        this(parts, client, maxWait, false, false);
-    }
-
-    private ClientSession(
-            NodeRequests parts, Principal client, Duration maxWait, boolean isStable, boolean usesSuffixes) {
+    ClientSession(NodeRequests parts, Principal client, Duration maxWait, ReadMode mode, boolean usesSuffixes) {
         this.parts = parts;
         this.maxWait = maxWait;
         this.keyLimit = maxWait.plusSeconds(1);
-        this.keys = new KeyRequests(parts, client, maxWait, isStable);
+        this.keys = new KeyRequests(parts, client, maxWait, mode);
         this.usesSuffixes = usesSuffixes;
         this.records = new RecordRequests(parts, client);
         this.members = new MemberRequests(parts, client);
@@ -109,22 +104,26 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
-        return query(answer -> keys.get(key, after, keys::find, answer), keyLimit);
+        return query(answer -> keys.get(key, after, keys::read, answer), keyLimit);
     }
 
     @Override
     public CompletableFuture<Optional<AttributedValue>> getAttributed(String key, String after) {
-        return query(answer -> keys.get(key, after, keys::findAttributed, answer), keyLimit);
+        return query(answer -> keys.get(key, after, keys::readAttributed, answer), keyLimit);
     }
 
     @Override
     public Session stable() {
-        return new ClientSession(parts, keys.client(), maxWait, true, usesSuffixes);
+        return with(keys.mode().stable());
+    }
+
+    private Session with(ReadMode mode) {
+        return new ClientSession(parts, keys.client(), maxWait, mode, usesSuffixes);
     }
 
     @Override
     public Session withCursorSuffixes() {
-        return new ClientSession(parts, keys.client(), maxWait, keys.isStable(), true);
+        return new ClientSession(parts, keys.client(), maxWait, keys.mode(), true);
     }
 
     @Override
@@ -202,24 +201,25 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public Session named(String stated) {
-        return this;
+        return with(keys.mode().named(stated));
     }
 
     @Override
     public Session inspecting() {
-        return this;
+        return with(keys.mode().inspecting());
     }
 
     @Override
     public CompletableFuture<KeyUsage> usage(String key, boolean isPrefix) {
-        return CompletableFuture.failedFuture(new NodeException(ErrorCode.NOT_KNOWN, "the node has noted no reads"));
+        return query(answer -> keys.usage(key, isPrefix, answer), keyLimit.plus(MemberQueries.MAX_WAIT));
     }
 
     @Override
     public CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput) {
         return start(answer -> {
             Checks.allow(keys.client().rights().watchDenial(prefix));
-            answer.succeeded((WatcherGate) parts.rollouts().openGate(prefix, program, keys.client()));
+            var watcher = new CommandGates.Watcher(keys.clientName(), prefix, program, sharesOutput);
+            answer.succeeded(parts.rollouts().commands().open(watcher, keys.client()::rights));
         });
     }
 
@@ -261,7 +261,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<DoctorReport> doctor() {
-        return query(members::examine, maxWait.plus(DoctorMapper.MAX_WAIT));
+        return query(members::examine, maxWait.plus(MemberQueries.MAX_WAIT));
     }
 
     @Override

@@ -13,8 +13,12 @@ record ClientStream<T>(Consumer<Consumer<T>> source, Supplier<Optional<String>> 
 
     /// Closes the stream if the client has gone away in the meantime.
     void passTo(Answer<Batches<T>> answer) {
-        if (!answer.complete(this)) {
-            close();
+        pass(this, answer);
+    }
+
+    static <T> void pass(Batches<T> stream, Answer<Batches<T>> answer) {
+        if (!answer.complete(stream)) {
+            stream.close();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
@@ -26,8 +27,9 @@ import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.watch.KeyWatcher;
 import dev.rumor.host.watch.KeyWatchers;
 import dev.rumor.host.watch.ShownKeys;
-import dev.rumor.host.watch.StagedKeys;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Change;
+import dev.rumor.usage.ReadNotes;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -42,8 +44,7 @@ import java.util.stream.Stream;
 /// The requests of one client for keys. Reads use the event loop only if they have to wait.
 ///
 /// @param maxWait see [dev.rumor.api.NodeApi#open]
-/// @param isStable whether reads ignore staged values
-record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boolean isStable) {
+record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadMode mode) {
 
     private static final String NO_KEYS = "the node has not received the keys of its cluster";
 
@@ -58,19 +59,29 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         return parts.keys();
     }
 
+    /// The application that contains the node has no token.
+    private boolean isVerified() {
+        return parts.security() != null && client != ApplicationSession.APPLICATION;
+    }
+
+    String clientName() {
+        return isVerified() ? client.rights().name() : mode.stated();
+    }
+
     // --- reads
 
-    /// Read this before the map: the end of a rollout changes the map first.
-    private StagedKeys staged() {
-        return isStable ? StagedKeys.NONE : keys().watchers().shown().staged();
+    private ReadNotes notes() {
+        return mode.isInspecting()
+                ? ReadNotes.NONE
+                : parts.rollouts().localUsers().notesOf(clientName(), client);
     }
 
     private ShownKeys shown() {
         ShownKeys shown = keys().watchers().shown();
-        return isStable ? shown.withoutStaged() : shown;
+        return mode.isStable() ? shown.withoutStaged() : shown;
     }
 
-    /// @param finder [#find] or [#findAttributed]
+    /// @param finder [#read] or [#readAttributed]
     <T> void get(String key, String after, Function<String, T> finder, Answer<T> answer) {
         checkGet(key);
         if (keys().isOwnWrite(key)
@@ -86,7 +97,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
 
     void view(Answer<KeyView> answer) {
         KeyWatchers watchers = keys().watchers();
-        whenReadable("", answer, () -> answer.succeeded(new SnapshotView(shown(), watchers, client)));
+        whenReadable("", answer, () -> answer.succeeded(new SnapshotView(shown(), watchers, client, notes())));
     }
 
     void ready(Answer<Boolean> answer) {
@@ -104,22 +115,44 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         });
     }
 
-    Optional<KeyValue> find(String key) {
-        return staged().isEmpty()
-                ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value)
-                : shown().get(key).map(AttributedValue::value);
+    Optional<KeyValue> read(String key) {
+        return readAttributed(key).map(AttributedValue::value);
     }
 
-    Optional<AttributedValue> findAttributed(String key) {
-        return staged().isEmpty()
+    Optional<AttributedValue> readAttributed(String key) {
+        ShownKeys shown = shown();
+        Optional<AttributedValue> found = find(key, shown);
+        notes().got(key, found.isEmpty() ? null : found.get().value(), shown.staged());
+        return found;
+    }
+
+    /// The staged values are read before the map, because the end of a rollout changes the map first.
+    private Optional<AttributedValue> find(String key, ShownKeys shown) {
+        return shown.staged().isEmpty()
                 ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::attributed)
-                : shown().get(key);
+                : shown.get(key);
     }
 
-    Stream<KeyValue> stream(String prefix) {
-        return staged().isEmpty()
+    Iterator<KeyValue> readAll(String prefix) {
+        ShownKeys shown = shown();
+        Stream<KeyValue> all = shown.staged().isEmpty()
                 ? keys().map().stream(prefix).map(KeyMapper::value)
-                : shown().stream(prefix).map(AttributedValue::value);
+                : shown.stream(prefix).map(AttributedValue::value);
+        Iterator<KeyValue> allowed = all.filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
+                .iterator();
+        return notes().listed(prefix, shown.staged(), allowed, value -> value);
+    }
+
+    void usage(String key, boolean isPrefix, Answer<KeyUsage> answer) {
+        if (!isPrefix) {
+            checkGet(key);
+        } else if (key.length() > Change.MAX_KEY_BYTES) {
+            Checks.key(key, 0);
+        }
+        Checks.allow(client.rights().watchDenial(key));
+        Runnable ask = () ->
+                parts.rollouts().users().usage(key, isPrefix, client.rights()).thenAccept(answer::succeeded);
+        whenReadable("", answer, () -> answer.runOnLoop(ask));
     }
 
     void history(String key, String after, Answer<List<KeyValue>> answer) {
@@ -147,11 +180,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         whenReadable(
                 "",
                 answer,
-                () -> answer.succeeded(keys().watchers()
-                        .oldSnapshots()
-                        .limit(stream(prefix)
-                                .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
-                                .iterator())));
+                () -> answer.succeeded(keys().watchers().oldSnapshots().limit(readAll(prefix))));
     }
 
     /// Runs the action at once, on the calling thread, if it need not wait.
@@ -248,12 +277,13 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
     void watch(String prefix, String cursor, boolean follows, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
         Checks.allow(client.rights().watchDenial(prefix));
         Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
-        KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, isStable);
+        KeyWatcher watcher =
+                keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, mode.isStable());
         if (usesSuffixes) {
             watcher.useSuffixes();
         }
         Answer<Boolean> readable = new Answer<>(parts.node());
-        ClientStream<KeyBatch> stream = new ClientStream<>(
+        Batches<KeyBatch> batches = new ClientStream<>(
                 receiver ->
                         watcher.next(batch -> receiver.accept(client.rights().filter(batch))),
                 () -> client.rights().watchDenial(prefix),
@@ -261,10 +291,12 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
                     readable.cancel(false);
                     watcher.close();
                 });
+        Batches<KeyBatch> stream =
+                notes().watched(new ReadNotes.Watch(prefix, !cursor.isEmpty(), follows), watcher::sentStaged, batches);
         if (keys().isReadable(position)) {
             // A change that follows the answer must cause an event, so the answer waits for the watcher.
             readable.succeeded(true);
-            watcher.start(() -> stream.passTo(answer));
+            watcher.start(() -> ClientStream.pass(stream, answer));
             return;
         }
         readable.runOnLoop(() -> awaitStart(position, readable));
@@ -277,7 +309,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
                 answer.completeExceptionally(failure);
             }
         });
-        stream.passTo(answer);
+        ClientStream.pass(stream, answer);
     }
 
     private void awaitStart(Map<Origin, Long> position, Answer<Boolean> started) {
@@ -291,10 +323,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
 
     // --- writes
 
-    /// The application that contains the node has no token.
     Authorship authorship(WriteNote note) {
-        boolean isVerified = parts.security() != null && client != ApplicationSession.APPLICATION;
-        return Authorship.of(isVerified ? client.rights().name() : "", note);
+        return Authorship.of(isVerified() ? client.rights().name() : "", note);
     }
 
     /// Ignores the rules for values, which never block a revert or an undo.
@@ -325,7 +355,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         Runnable write = () -> {
             refuseStagedConditions(changes);
             boolean existed = keys().map().get(first) != null
-                    || staged().find(first) != null
+                    || shown().staged().find(first) != null
                     || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(keys().write(
                             changes,
@@ -370,7 +400,9 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
                     ? NodeException.conditionFailed(
                             "the id " + expected + " was staged by the rollout " + rollout.id()
                                     + ", which has ended: read the key '" + key + "' again",
-                            find(key).map(value -> value.id().toString()).orElse(null))
+                            find(key, shown())
+                                    .map(found -> found.value().id().toString())
+                                    .orElse(null))
                     : NodeException.staged(key, rollout.id());
         });
     }

@@ -37,7 +37,7 @@ public record NodeRequests(
 
     @Override
     public Session open(Principal client, Duration maxWait) {
-        return new ClientSession(this, client, maxWait);
+        return new ClientSession(this, client, maxWait, ReadMode.DEFAULT, false);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.host.watch.KeyWatchers;
 import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.usage.ReadNotes;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Applies the rights of a client to a snapshot of the map.
-record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client) implements KeyView {
+record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client, ReadNotes notes) implements KeyView {
 
     @Override
     public Optional<AttributedValue> get(String key) {
@@ -31,6 +32,30 @@ record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client) 
                         .filter(entry ->
                                 rights.allows(Rights.Action.GET, entry.value().key()))
                         .iterator();
+    }
+
+    @Override
+    public Optional<AttributedValue> read(String key) {
+        Optional<AttributedValue> found = get(key);
+        notes.got(key, found.isEmpty() ? null : found.get().value(), snapshot.staged());
+        return found;
+    }
+
+    @Override
+    public Iterator<AttributedValue> readAll(String prefix) {
+        return notes.listed(prefix, snapshot.staged(), list(prefix), AttributedValue::value);
+    }
+
+    @Override
+    public Iterator<AttributedValue> readNames(String prefix) {
+        notes.listedNames(prefix, snapshot.staged());
+        return list(prefix);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> blockedUntil(CompletableFuture<T> change, String key, boolean isPrefix) {
+        notes.blocked(key, isPrefix, change);
+        return change;
     }
 
     @Override

@@ -7,12 +7,16 @@ import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.services.CheckResults;
 import dev.rumor.services.PublishedCatalog;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
+import dev.rumor.state.usage.Use;
+import dev.rumor.usage.KeyUsers;
+import dev.rumor.usage.LocalUsers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +35,12 @@ import org.slf4j.Logger;
 /// Gives the rollouts of the replica the gates of this member, and the tags of all members.
 public final class LocalRollouts implements RolloutAccess.Local {
 
-    private record Parts(RolloutAccess access, PublishedCatalog catalog, CheckGates checks, RolloutMonitor monitor) {}
+    private record Parts(
+            RolloutAccess access,
+            PublishedCatalog catalog,
+            CheckGates checks,
+            RolloutMonitor monitor,
+            KeyUsers users) {}
 
     /// A rollout whose values this member shows.
     private record Shown(long mark, Duration soak) {}
@@ -39,6 +50,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
     private final Logger log;
 
     private final CommandGates commands;
+    private final LocalUsers localUsers;
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
     private volatile Map<String, Shown> shown = Map.of();
     private @Nullable Parts parts;
@@ -55,13 +67,15 @@ public final class LocalRollouts implements RolloutAccess.Local {
         this.loop = loop;
         this.log = log;
         this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged);
+        this.localUsers = new LocalUsers(commands::uses, this::gateChanged);
     }
 
     /// Call this before the node starts. The constructor of the keys already needs this object.
-    public void connect(KeyValues keys, ServiceEngine services) {
+    public void connect(KeyValues keys, ServiceEngine services, MemberQueries queries) {
         CheckResults results = services.local().results();
         CheckGates checks = new CheckGates(name, results, keys.map());
-        parts = new Parts(keys.rollouts(), services.catalog(), checks, new RolloutMonitor(keys, loop, log));
+        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, loop);
+        parts = new Parts(keys.rollouts(), services.catalog(), checks, new RolloutMonitor(keys, loop, log), users);
         results.setListener(this::gateChanged);
     }
 
@@ -76,13 +90,42 @@ public final class LocalRollouts implements RolloutAccess.Local {
     public void close(String reason) {
         isClosed = true;
         monitor().close(reason);
+        users().close();
+    }
+
+    // --- users
+
+    public LocalUsers localUsers() {
+        return localUsers;
+    }
+
+    public KeyUsers users() {
+        return parts().users();
+    }
+
+    /// See [KeyUsers#ask].
+    public void askUsers(List<String> keys, Consumer<Map<String, List<Use>>> result) {
+        users().ask(keys, result);
+    }
+
+    @Override
+    public OptionalLong receivedNanos(String key) {
+        OptionalLong first = localUsers.firstReceived(key);
+        return first.isEmpty()
+                ? first
+                : OptionalLong.of(first.getAsLong() - parts().access().toNanoTime(0));
     }
 
     // --- gates
 
+    public CommandGates commands() {
+        return commands;
+    }
+
     /// See [Rollouts#openGate]. Any thread can call this method.
     public Rollouts.Gate openGate(String prefix, String program, Principal client) {
-        return commands.open(prefix, program, client::rights);
+        return (Rollouts.Gate)
+                commands.open(new CommandGates.Watcher("anonymous", prefix, program, false), client::rights);
     }
 
     /// Runs on any thread.
@@ -162,6 +205,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
                 .filter(id -> !shown.containsKey(id))
                 .forEach(id -> log.info("this member shows the staged values of the rollout {}", id));
         shown = current;
+        localUsers.setStaged(after);
         commands.setShown(current.values().stream().map(Shown::mark).collect(Collectors.toSet()));
 
         statusChanged();

@@ -253,7 +253,8 @@ public final class TcpHost implements NodeLoop {
                     new CommitLag(System::nanoTime),
                     host.log);
             host.doctor = host.newDoctor(services.dataDir());
-            host.rollouts.connect(host.keys, host.api.services());
+            host.rollouts.connect(host.keys, host.api.services(), host.queries);
+            services.dataDir().ifPresent(directory -> host.loadUsers(directory, started));
             host.api.services().local().declareOwnPort(host.address);
             options.observer().ownPorts().forEach(host.api.services().local()::declareOwnPort);
             host.post(() -> host.startNode(started));
@@ -267,6 +268,11 @@ public final class TcpHost implements NodeLoop {
             EventLoops.release();
             throw failed;
         }
+    }
+
+    private void loadUsers(Path directory, Event.Started started) {
+        boolean hasKeys = keys.watchers().shown().stream("").findAny().isPresent();
+        rollouts.localUsers().load(directory, started, hasKeys, log);
     }
 
     private MemberQueries newQueries() {
@@ -351,6 +357,7 @@ public final class TcpHost implements NodeLoop {
     private void startNode(Event.Started started) {
         handle(started);
         hasStarted = true;
+        rollouts.localUsers().start(loop);
         if (lastDiskChange != null) {
             handle(lastDiskChange);
         }
@@ -887,6 +894,7 @@ public final class TcpHost implements NodeLoop {
             Thread.ofVirtual().name("rumor-close").start(() -> {
                 api.services().awaitEnd();
                 identity.awaitEnd();
+                rollouts.localUsers().close();
                 keys.awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();

@@ -2,7 +2,7 @@ package dev.rumor.rollouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.api.Rollouts;
+import dev.rumor.api.WatcherGate;
 import dev.rumor.client.security.Rights;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost;
@@ -23,9 +23,9 @@ class CommandGatesTest {
     private final AtomicLong nanos = new AtomicLong();
     private final CommandGates gates = new CommandGates("test", nanos::get, () -> {});
 
-    private Rollouts.Gate open(String prefix) {
+    private WatcherGate open(String prefix) {
         gates.setShown(Set.of(MARK));
-        return gates.open(prefix, "reload", () -> Rights.ALL);
+        return gates.open(new CommandGates.Watcher("web", prefix, "reload", false), () -> Rights.ALL);
     }
 
     private Stream<Verdict> verdicts(boolean isSoaking) {
@@ -34,7 +34,7 @@ class CommandGatesTest {
 
     @Test
     void aVanishedWatcherFailsOnlyDuringTheSoakTime() {
-        Rollouts.Gate gate = open("app/");
+        WatcherGate gate = open("app/");
         gate.succeeded("no cursor");
         assertThat(verdicts(true)).containsExactly(Verdict.PENDING);
         gate.succeeded(CURSOR);
@@ -50,7 +50,7 @@ class CommandGatesTest {
     void aWatcherThatReturnsReplacesItsGate() {
         open("app/").close();
         open("app/").succeeded(CURSOR);
-        open("other/").failed(CURSOR, "exit code 1");
+        open("other/").failed(CURSOR, "exit code 1", "");
         assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
     }
 }

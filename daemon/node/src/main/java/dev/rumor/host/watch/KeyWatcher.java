@@ -277,6 +277,11 @@ public final class KeyWatcher implements AutoCloseable {
         }
     }
 
+    /// The staged values at the last `Live` event. Only the receiver of a batch with such an event may call this.
+    public StagedKeys sentStaged() {
+        return sent.staged();
+    }
+
     /// With its suffixes, the cursor of a client is at most twice as long as a whole one.
     private String nextCursor() {
         String suffix = suffixBudget > 0 ? position.suffixFor(sent) : "";

@@ -293,6 +293,6 @@ public final class KeyWatchers {
     }
 
     WatchCursor cursor(ShownKeys keys) {
-        return new WatchCursor(keys.position(), cursorCodec);
+        return new WatchCursor(keys, cursorCodec);
     }
 }

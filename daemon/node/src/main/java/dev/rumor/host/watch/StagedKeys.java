@@ -52,6 +52,13 @@ public final class StagedKeys {
         return values.get(key);
     }
 
+    /// The staged values and deletions with a prefix.
+    public Stream<KeyValue> withPrefix(String prefix) {
+        return values.tailMap(prefix).values().stream()
+                .map(AttributedValue::value)
+                .takeWhile(each -> each.key().startsWith(prefix));
+    }
+
     /// The value that a reader sees.
     Optional<AttributedValue> get(String key, @Nullable KeyEntry stable) {
         AttributedValue staged = find(key);

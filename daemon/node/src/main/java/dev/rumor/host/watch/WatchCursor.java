@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchCursor {
 
     private final WatchPosition position;
+    private final StagedKeys staged;
     private final CursorCodec codec;
     private @Nullable String text;
 
@@ -22,13 +23,18 @@ final class WatchCursor {
 
     private String suffix = "";
 
-    WatchCursor(WatchPosition position, CursorCodec codec) {
-        this.position = position;
+    WatchCursor(ShownKeys keys, CursorCodec codec) {
+        this.position = keys.position();
+        this.staged = keys.staged();
         this.codec = codec;
     }
 
     Map<Origin, Long> parts() {
         return position.cursor();
+    }
+
+    StagedKeys staged() {
+        return staged;
     }
 
     String text() {

@@ -1,0 +1,46 @@
+package dev.rumor.usage;
+
+import dev.rumor.client.security.Rights;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A key or a prefix that one client reads. A prefix sorts directly before everything that it covers.
+record Interest(String client, String key, boolean isPrefix) implements Comparable<Interest> {
+
+    /// The parts of a prefix that a client may get. They do not overlap.
+    static List<String> readable(String prefix, Rights rights) {
+        if (rights.allows(Rights.Action.GET, prefix)) {
+            return List.of(prefix);
+        }
+        List<String> parts = new ArrayList<>();
+        for (String text :
+                rights.rules().stream().map(Rights.Rule::text).sorted().toList()) {
+            boolean isNew = parts.isEmpty() || !text.startsWith(parts.getLast());
+            if (isNew && text.startsWith(prefix) && rights.allows(Rights.Action.GET, text)) {
+                parts.add(text);
+            }
+        }
+        return parts;
+    }
+
+    static List<Interest> ofPrefix(String client, String prefix, Rights rights) {
+        return readable(prefix, rights).stream()
+                .map(part -> new Interest(client, part, true))
+                .toList();
+    }
+
+    boolean covers(Interest other) {
+        return isPrefix && client.equals(other.client) && other.key.startsWith(key);
+    }
+
+    /// Whether a key can belong to both.
+    boolean overlaps(String other, boolean isOtherPrefix) {
+        return key.equals(other) || isPrefix && other.startsWith(key) || isOtherPrefix && key.startsWith(other);
+    }
+
+    @Override
+    public int compareTo(Interest other) {
+        int order = client.equals(other.client) ? key.compareTo(other.key) : client.compareTo(other.client);
+        return order != 0 ? order : Boolean.compare(other.isPrefix, isPrefix);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.rumor.usage;
+
+import dev.rumor.api.Principal;
+import dev.rumor.client.KeyUsage;
+import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.usage.Use;
+import dev.rumor.storage.Disk;
+import dev.rumor.wire.UsageCodec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/// The clients that use keys on this member. Any thread can use this class.
+public final class LocalUsers {
+
+    private static final Duration SAVE_INTERVAL = Duration.ofHours(1);
+
+    private final UsageTable table = new UsageTable(System::currentTimeMillis);
+    private final Set<OpenRead> open = ConcurrentHashMap.newKeySet();
+    private final StagedReads staged;
+    private final Supplier<List<CommandUse>> commands;
+    private volatile Optional<UsageFile> file = Optional.empty();
+    private volatile Optional<Future<?>> timer = Optional.empty();
+
+    /// @param listener follows the first read of each staged value, and must not block
+    public LocalUsers(Supplier<List<CommandUse>> commands, Runnable listener) {
+        this.commands = commands;
+        this.staged = new StagedReads(listener);
+    }
+
+    /// Reads the file, so call this before the node starts.
+    ///
+    /// @param hasKeys a new directory with keys was restored from a backup, and its programs have read them before
+    public void load(Path directory, Event.Started started, boolean hasKeys, Logger log) {
+        UsageFile saved = new UsageFile(Disk.of(directory), table, log);
+        if (started.origin().isPresent() || hasKeys) {
+            saved.load(wasOlderRelease(started));
+        }
+        file = Optional.of(saved);
+        table.setListener(() -> saved.save(UsageFormat.State.GROWING));
+    }
+
+    /// An older release leaves the file untouched, but puts its version into the member list.
+    private static boolean wasOlderRelease(Event.Started started) {
+        return started.entries().stream()
+                .anyMatch(entry -> entry instanceof Member member
+                        && started.origin().equals(Optional.of(member.origin()))
+                        && MemberQueries.isTooOld(member));
+    }
+
+    public void start(ScheduledExecutorService loop) {
+        timer = Optional.of(
+                loop.scheduleWithFixedDelay(this::refresh, 0, SAVE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    /// A watcher can stay open for longer than the table keeps its row.
+    private void refresh() {
+        open.forEach(read -> read.interests.get().forEach(table::noteStillOpen));
+        table.expire();
+        file.ifPresent(each -> each.save(UsageFormat.State.SETTLED));
+    }
+
+    /// Waits for the disk.
+    public void close() {
+        timer.ifPresent(each -> each.cancel(false));
+        file.ifPresent(UsageFile::close);
+    }
+
+    public ReadNotes notesOf(String name, Principal client) {
+        return new ProgramReads(table, staged, open, name, client);
+    }
+
+    /// Call this before any reader can see the values.
+    public void setStaged(StagedValues values) {
+        staged.setStaged(values);
+    }
+
+    /// The [System#nanoTime] at which a program has first received the value or deletion that is staged now.
+    public OptionalLong firstReceived(String key) {
+        return staged.first(key);
+    }
+
+    /// The strongest use of each key.
+    List<Use> uses(List<String> keys) {
+        NavigableMap<String, Use> uses = new TreeMap<>();
+        Use unlisted = table.isComplete() ? Use.NONE : Use.UNKNOWN;
+        keys.forEach(key -> uses.put(key, unlisted));
+        open.stream()
+                .flatMap(read -> read.interests.get().stream())
+                .distinct()
+                .forEach(each -> raise(uses, each, Use.WATCH));
+        commands.get().stream()
+                .filter(CommandUse::isOpen)
+                .flatMap(use -> use.interests().stream())
+                .distinct()
+                .forEach(each -> raise(uses, each, Use.COMMAND));
+        table.rows().forEach(row -> raise(uses, row.interest(), row.use()));
+        return keys.stream().map(uses::get).toList();
+    }
+
+    private static void raise(NavigableMap<String, Use> uses, Interest interest, Use use) {
+        for (Map.Entry<String, Use> each : uses.tailMap(interest.key()).entrySet()) {
+            if (!interest.overlaps(each.getKey(), false)) {
+                return;
+            }
+            if (use.compareTo(each.getValue()) > 0) {
+                each.setValue(use);
+            }
+        }
+    }
+
+    KeyUsage.Host clients(UsageCodec.ClientsQuestion question, ShownKeys shown) {
+        List<KeyUsage.Client> clients =
+                new ClientList(question, shown, table.now()).build(table.rows(), open, commands.get());
+        KeyUsage.HostState state = table.isComplete() ? KeyUsage.HostState.COMPLETE : KeyUsage.HostState.INCOMPLETE;
+        return new KeyUsage.Host("", state, clients, false);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.rumor.usage;
+
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.state.map.StagedValues;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// When a program has first received each staged value. Any thread can use this class.
+///
+/// A reader passes the staged values of its own snapshot, so a read that races with the staging does not count.
+final class StagedReads {
+
+    private static final class FirstRead {
+        final RecordId id;
+        volatile OptionalLong nanos = OptionalLong.empty();
+
+        FirstRead(RecordId id) {
+            this.id = id;
+        }
+
+        synchronized boolean setOnce() {
+            boolean isFirst = nanos.isEmpty();
+            if (isFirst) {
+                nanos = OptionalLong.of(System.nanoTime());
+            }
+            return isFirst;
+        }
+    }
+
+    private final Runnable listener;
+    private volatile Map<String, FirstRead> reads = Map.of();
+
+    StagedReads(Runnable listener) {
+        this.listener = listener;
+    }
+
+    /// Call this before any reader can see the values.
+    void setStaged(StagedValues staged) {
+        Map<String, FirstRead> next = new HashMap<>();
+        staged.byKey().forEach((key, entry) -> {
+            RecordId id = KeyMapper.value(entry).id();
+            FirstRead known = reads.get(key);
+            next.put(key, known != null && known.id.equals(id) ? known : new FirstRead(id));
+        });
+        reads = next;
+    }
+
+    OptionalLong first(String key) {
+        FirstRead read = reads.get(key);
+        return read == null ? OptionalLong.empty() : read.nanos;
+    }
+
+    void received(KeyValue value) {
+        FirstRead read = reads.get(value.key());
+        if (read != null && read.id.equals(value.id()) && read.setOnce()) {
+            listener.run();
+        }
+    }
+}
