@@ -10,6 +10,7 @@ import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.history.KeyTimeline;
@@ -52,7 +53,7 @@ public final class HistoryPager {
     }
 
     private record Found(
-            Revision revision, boolean followsGap, @Nullable Revision next) {}
+            Revision revision, boolean followsGap, @Nullable Revision next, boolean isRevert) {}
 
     private final HistoryQuery query;
     private final Place after;
@@ -107,12 +108,19 @@ public final class HistoryPager {
             Place place = new Place(order, key.key());
             if (Place.ORDER.compare(place, after) > 0) {
                 Revision next = k + 1 < key.all().size() ? key.all().get(k + 1) : null;
-                newest.put(place, new Found(each, key.unknownBefore(k) > 0, next));
+                newest.put(place, new Found(each, key.unknownBefore(k) > 0, next, isCurrentRevert(key.entry(), each)));
                 if (isFull) {
                     newest.pollLastEntry();
                 }
             }
         }
+    }
+
+    /// Only the map has the mark of a revert.
+    private static boolean isCurrentRevert(@Nullable KeyEntry current, Revision write) {
+        return current != null
+                && current.version().isSameWrite(write.version())
+                && current.attributes().isRevert();
     }
 
     static RecordId id(Revision write) {
@@ -133,7 +141,7 @@ public final class HistoryPager {
                         Instant.ofEpochMilli(write.millis()),
                         expires,
                         write.lifetime().isWhileUp()),
-                KeyAttributes.NONE.withFlags(write.flags()),
+                KeyAttributes.NONE.withFlags(write.flags()).withRevert(found.isRevert()),
                 new Authorship(write.author(), "").author(),
                 write.message(),
                 found.followsGap(),

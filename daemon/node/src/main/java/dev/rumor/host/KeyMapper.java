@@ -26,24 +26,31 @@ import java.util.concurrent.TimeUnit;
 /// Converts the types of `dev.rumor.state` to the public types of `dev.rumor.client`, and back.
 public final class KeyMapper {
 
+    /// @param attributes of those that a client has sent, pass only the flags
     /// @param nowMillis milliseconds since 1970
     public static Draft draft(KeyChange change, Map<String, KeyAttributes> attributes, long nowMillis) {
         // An embedded node accepts any duration, but a record can contain only a time that is not negative.
         long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
         long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;
-        long flags = attributes.getOrDefault(change.key(), KeyAttributes.NONE).flags();
+        KeyAttributes given = attributes.getOrDefault(change.key(), KeyAttributes.NONE);
+        Attributes stored = given.flags() == 0 || change.value() == null
+                ? Attributes.NONE
+                : Attributes.NONE.withFlags(given.flags());
         return new Draft(
                 change.key(),
                 change.value(),
                 new Lifetime(change.whileUp(), expires),
                 change.expected().orElse(null),
-                flags == 0 || change.value() == null ? Attributes.NONE : Attributes.NONE.withFlags(flags));
+                given.isRevert() ? stored.asRevert() : stored);
     }
 
     public static AttributedValue attributed(KeyEntry entry) {
         Attributes stored = entry.attributes();
         return new AttributedValue(
-                value(entry), stored.isEmpty() ? KeyAttributes.NONE : KeyAttributes.NONE.withFlags(stored.flags()));
+                value(entry),
+                stored.isEmpty()
+                        ? KeyAttributes.NONE
+                        : KeyAttributes.NONE.withFlags(stored.flags()).withRevert(stored.isRevert()));
     }
 
     public static KeyValue value(KeyEntry entry) {

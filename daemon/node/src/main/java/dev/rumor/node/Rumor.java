@@ -12,6 +12,8 @@ import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -19,6 +21,7 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
@@ -35,8 +38,11 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.SchemaReport;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
@@ -54,6 +60,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// A node that runs inside an application. Several nodes in one process share their threads.
@@ -363,40 +370,115 @@ public final class Rumor implements AutoCloseable {
     /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
     /// ```
     public CompletableFuture<RolloutStatus> startRollout(RolloutPlan plan) {
-        return forApplication(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()));
+        return statusOf(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()));
     }
 
     /// @throws RumorException if the node does not know this rollout
     public RolloutStatus rollout(String id) {
-        return await(session.rollouts().status(requireNonNull(id, "id")));
+        return rolloutReport(id).status();
     }
 
     /// Returns the open rollouts and those that have ended recently, the newest first.
     public List<RolloutStatus> rollouts() {
-        return await(session.rollouts().list());
+        return rolloutReports().stream().map(RolloutReport::status).toList();
     }
 
     /// Completes when the rollout has ended, successfully or not. A paused rollout has not ended.
     public CompletableFuture<RolloutStatus> awaitRollout(String id) {
-        CompletableFuture<RolloutStatus> end = session.rollouts().awaitEnd(requireNonNull(id, "id"));
-        CompletableFuture<RolloutStatus> result = forApplication(end);
+        return awaitEnd(id, RolloutReport::status);
+    }
+
+    private <T> CompletableFuture<T> awaitEnd(String id, Function<RolloutReport, T> part) {
+        CompletableFuture<RolloutReport> end = session.rollouts().awaitEnd(requireNonNull(id, "id"));
+        CompletableFuture<T> result = forApplication(end.thenApply(part));
         result.whenComplete((status, failure) -> end.cancel(false));
         return result;
     }
 
     /// Ends a rollout. All members show the stable values.
     public CompletableFuture<RolloutStatus> abortRollout(String id) {
-        return forApplication(session.rollouts().abort(requireNonNull(id, "id"), note("").user()));
+        return statusOf(session.rollouts().abort(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Makes this node the member that advances a rollout.
     public CompletableFuture<RolloutStatus> resumeRollout(String id) {
-        return forApplication(session.rollouts().resume(requireNonNull(id, "id"), note("").user()));
+        return statusOf(session.rollouts().resume(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Makes the values of a rollout stable without the remaining stages.
     public CompletableFuture<RolloutStatus> promoteRollout(String id) {
-        return forApplication(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
+        return statusOf(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
+    }
+
+    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutReport> report) {
+        return forApplication(report.thenApply(RolloutReport::status));
+    }
+
+    /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
+    public CompletableFuture<RolloutReport> startRollout(RolloutPlan plan, List<String> services) {
+        requireNonNull(plan, "plan");
+        return forApplication(session.rollouts().start(plan, requireNonNull(services, "services"), note("").user()));
+    }
+
+    /// Starts a rollout of the values that differ, which their users must test. Follow it with [#awaitRolloutReport].
+    public CompletableFuture<DeployResult> deploy(DeployPlan plan) {
+        return forApplication(session.rollouts().deploy(requireNonNull(plan, "plan"), note("").user()));
+    }
+
+    /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
+    public CompletableFuture<DeployResult> planDeployment(DeployPlan plan) {
+        return forApplication(session.rollouts().plan(requireNonNull(plan, "plan"), note("").user()));
+    }
+
+    /// Continues a deployment that waits for an approval.
+    public CompletableFuture<RolloutReport> approveRollout(String id) {
+        return forApplication(session.rollouts().approve(requireNonNull(id, "id"), note("").user()));
+    }
+
+    /// Writes the values that a completed rollout has replaced, unless one of its keys has changed since.
+    ///
+    /// @param message for the history; may be empty
+    public CompletableFuture<RolloutReport> undoRollout(String id, String message) {
+        return forApplication(session.rollouts().undo(requireNonNull(id, "id"), note(message)));
+    }
+
+    /// Like [#rollout], with the tests of the keys and the next steps.
+    public RolloutReport rolloutReport(String id) {
+        return await(session.rollouts().status(requireNonNull(id, "id")));
+    }
+
+    /// Like [#rollouts], with the tests of the keys and the next steps.
+    public List<RolloutReport> rolloutReports() {
+        return await(session.rollouts().list());
+    }
+
+    /// Like [#awaitRollout]. Check the result with [RolloutReport#hasSucceeded].
+    public CompletableFuture<RolloutReport> awaitRolloutReport(String id) {
+        return awaitEnd(id, report -> report);
+    }
+
+    // --- users and rules
+
+    /// Asks all members which clients use a key or a prefix. This takes up to five seconds if a member is silent.
+    public CompletableFuture<KeyUsage> usage(String key, boolean isPrefix) {
+        return forApplication(session.usage(requireNonNull(key, "key"), isPrefix));
+    }
+
+    /// Adds a rule for values, or replaces the one with the same pattern, and lists the existing values that break it.
+    public CompletableFuture<SchemaReport> setSchema(SchemaRule rule, String message, Wait wait) {
+        requireNonNull(rule, "rule");
+        return forApplication(session.schemas().set(rule, note(message), requireNonNull(wait, "wait")));
+    }
+
+    /// Returns the rules for values, sorted by pattern.
+    public List<SchemaRule> schemas() {
+        return await(session.schemas().list());
+    }
+
+    /// Removes a rule. The result is empty if no rule has exactly this pattern.
+    public CompletableFuture<Optional<Acknowledgement>> deleteSchema(String pattern, String message, Wait wait) {
+        requireNonNull(pattern, "pattern");
+        return forApplication(session.schemas().delete(pattern, note(message), requireNonNull(wait, "wait")));
     }
 
     // --- services

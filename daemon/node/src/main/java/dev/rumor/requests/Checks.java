@@ -4,18 +4,23 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
+import java.util.List;
 import java.util.Optional;
 
-/// Checks the arguments of requests. Each method throws a [NodeException].
+/// Checks the arguments of requests. A problem is a [NodeException].
 final class Checks {
 
     interface Parser<T> {
         T parse() throws MalformedException;
     }
+
+    private static final int MAX_NAMED_MEMBERS = 10;
 
     private Checks() {}
 
@@ -36,6 +41,30 @@ final class Checks {
         if (!problem.isEmpty()) {
             throw new NodeException(ErrorCode.INVALID, problem, index);
         }
+    }
+
+    /// Says before a write whether its record can have this version. A lone node raises its version with the record.
+    static Optional<NodeException> findVersionProblem(Status status, ClusterVersion needed, String feature) {
+        if (!status.clusterVersion().isBefore(needed)) {
+            return Optional.empty();
+        }
+        List<String> older = status.members().stream()
+                .filter(each ->
+                        ClusterVersion.allowedBy(each.member().software()).isBefore(needed))
+                .map(each -> each.member().name())
+                .toList();
+        String problem = feature + " needs the cluster version " + needed + ", but it is " + status.clusterVersion();
+        if (older.isEmpty()) {
+            return status.members().size() < 2
+                    ? Optional.empty()
+                    : Optional.of(new NodeException(ErrorCode.NOT_READY, problem + " and about to rise; try again"));
+        }
+        int named = Math.min(older.size(), MAX_NAMED_MEMBERS);
+        return Optional.of(new NodeException(
+                ErrorCode.NEEDS_UPGRADE,
+                problem + ": upgrade " + String.join(", ", older.subList(0, named))
+                        + (named < older.size() ? " and " + (older.size() - named) + " more" : "")
+                        + " and remove --max-cluster-version there, or evict members that will not return"));
     }
 
     static void payload(int bytes, int limit, int index) {

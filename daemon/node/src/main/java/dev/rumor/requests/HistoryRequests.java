@@ -8,6 +8,8 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.Purged;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
@@ -27,6 +29,7 @@ import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The requests of one client for earlier values.
@@ -122,12 +126,17 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
         return session.start(answer -> {
             Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
-            prepare(revert, steps, answer, planned -> begin(revert, new Progress(planned, note, wait, steps, answer)));
+            prepare(
+                    revert,
+                    steps,
+                    answer,
+                    planned -> begin(revert, new Progress(planned, canMark(), note, wait, steps, answer)));
         });
     }
 
     private record Progress(
             RevertPlanner.Planned planned,
+            boolean isMarked,
             WriteNote note,
             Wait last,
             Consumer<RevertProgress> steps,
@@ -186,8 +195,9 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
         Answer<Reverted> answer = progress.answer();
         boolean isLast = index == plan.records() - 1;
         Wait wait = isLast ? progress.last() : Wait.local();
+        Map<String, KeyAttributes> attributes = progress.isMarked() ? marked(part) : part.attributes();
         CompletableFuture<Session.Written> write =
-                session.start(step -> keys.write(part.changes(), part.attributes(), progress.note(), wait, step));
+                session.start(step -> keys.write(part.changes(), attributes, progress.note(), wait, step));
         answer.onCancel(() -> write.cancel(false));
         write.whenComplete((result, failure) -> {
             if (failure != null) {
@@ -200,6 +210,21 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 write(progress, index + 1, written + part.changes().size());
             }
         });
+    }
+
+    /// Release 0.2 cannot store the mark, and a revert must also work in its clusters. Runs on the event loop.
+    private boolean canMark() {
+        return Checks.findVersionProblem(keys.parts().node().stateNow().status(), ClusterVersion.V0_3, "a mark")
+                .isEmpty();
+    }
+
+    private static Map<String, KeyAttributes> marked(RevertPlanner.Part part) {
+        return part.changes().stream()
+                .collect(Collectors.toMap(
+                        KeyChange::key,
+                        change -> part.attributes()
+                                .getOrDefault(change.key(), KeyAttributes.NONE)
+                                .withRevert(true)));
     }
 
     private static NodeException partial(String done, Throwable failure) {

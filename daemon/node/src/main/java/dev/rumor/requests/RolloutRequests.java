@@ -4,28 +4,25 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.history.Authorship;
-import dev.rumor.host.KeyMapper;
-import dev.rumor.host.keys.RolloutAccess;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.RolloutMonitor;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress;
-import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.wire.MalformedException;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,34 +30,23 @@ import java.util.function.Predicate;
 /// The requests of one client about rollouts.
 record RolloutRequests(NodeRequests parts, ClientSession session, Principal client) implements Rollouts {
 
-    private static final int ID_DIGITS = 10;
-
     @Override
-    public CompletableFuture<RolloutStatus> start(RolloutPlan plan, String user) {
-        return session.start(answer -> {
-            for (int k = 0; k < plan.changes().size(); k++) {
-                Checks.key(plan.changes().get(k).key(), k);
-                Checks.allow(client.rights().changeDenial(plan.changes().get(k)), k);
-            }
-            long now = System.currentTimeMillis();
-            RolloutRequest request = new RolloutRequest(
-                    plan.changes().stream()
-                            .map(each -> KeyMapper.draft(each, Map.of(), now))
-                            .toList(),
-                    plan.stages().stream().map(RolloutStage::toString).toList(),
-                    plan.soak(),
-                    plan.tolerated(),
-                    authorship(user, plan.message()));
-            String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), ID_DIGITS);
-            // The stages need the tags and checks of the members.
-            after(
-                    session.services().catalog(),
-                    answer,
-                    () -> submit(id, any -> true, engine -> engine.start(id, request), answer));
-        });
+    public CompletableFuture<RolloutReport> start(RolloutPlan plan, List<String> services, String user) {
+        return session.start(
+                answer -> new RolloutStart(this, DeployPlan.of(plan).services(services), user).start(answer));
     }
 
-    private Attributes authorship(String user, String message) {
+    @Override
+    public CompletableFuture<DeployResult> deploy(DeployPlan plan, String user) {
+        return session.start(answer -> new RolloutStart(this, plan, user).deploy(false, answer));
+    }
+
+    @Override
+    public CompletableFuture<DeployResult> plan(DeployPlan plan, String user) {
+        return session.start(answer -> new RolloutStart(this, plan, user).deploy(true, answer));
+    }
+
+    Attributes authorship(String user, String message) {
         Authorship by = session.keys.authorship(new WriteNote(user, message));
         return by.author()
                 .filter(author -> message.isEmpty()) // with a message, the attributes contain the author
@@ -69,25 +55,25 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutStatus> status(String id) {
-        return session.query(answer -> whenReady(answer, () -> answer.succeeded(find(id).status())));
+    public CompletableFuture<RolloutReport> status(String id) {
+        return session.query(answer -> whenReady(answer, () -> answer.succeeded(find(id).report())));
     }
 
     @Override
-    public CompletableFuture<List<RolloutStatus>> list() {
+    public CompletableFuture<List<RolloutReport>> list() {
         return session.query(answer -> whenReady(answer, () -> answer.succeeded(listNow())));
     }
 
-    private List<RolloutStatus> listNow() {
+    private List<RolloutReport> listNow() {
         return parts.keys().rollouts().list().stream()
                 .map(this::view)
                 .filter(RolloutView::isVisible)
-                .map(RolloutView::status)
+                .map(RolloutView::report)
                 .toList();
     }
 
     @Override
-    public CompletableFuture<RolloutStatus> abort(String id, String user) {
+    public CompletableFuture<RolloutReport> abort(String id, String user) {
         return control(
                 id,
                 state -> state.hasEnded() && state != RolloutStatus.State.COMPLETED,
@@ -95,12 +81,15 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutStatus> resume(String id, OptionalInt tolerated, String user) {
+    public CompletableFuture<RolloutReport> resume(String id, OptionalInt tolerated, String user) {
         if (tolerated.orElse(0) < 0) {
             return CompletableFuture.failedFuture(new NodeException(
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
         }
         return control(id, any -> true, engine -> {
+            if (tolerated.orElse(0) > find(id).rollout().tolerated()) {
+                requireSet(id, "tolerating more silent members in");
+            }
             String author =
                     authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
             parts.log().info("{} at {} resumes the rollout {}", TerminalText.escape(author), client.address(), id);
@@ -109,18 +98,59 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutStatus> promote(String id, String user) {
-        return control(id, RolloutStatus.State.COMPLETED::equals, engine -> engine.promote(id, authorship(user, "")));
+    public CompletableFuture<RolloutReport> promote(String id, String user) {
+        return control(id, RolloutStatus.State.COMPLETED::equals, engine -> {
+            requireSet(id, "promoting");
+            return engine.promote(id, authorship(user, ""));
+        });
     }
 
-    private CompletableFuture<RolloutStatus> control(
+    @Override
+    public CompletableFuture<RolloutReport> approve(String id, String user) {
+        return control(id, any -> true, engine -> engine.approve(id, authorship(user, "")));
+    }
+
+    @Override
+    public CompletableFuture<RolloutReport> undo(String id, WriteNote note) {
+        return session.start(answer -> whenReady(answer, () -> {
+            RolloutView view = findToControl(id);
+            requireContact("an undo");
+            String message = note.message().isEmpty() ? "undo of the rollout " + id : note.message();
+            Attributes by = authorship(note.user(), message).asRevert();
+            submit(id, any -> true, engine -> checked(engine.undo(id, by), view), answer);
+        }));
+    }
+
+    /// Other members can have newer values, so a comparison with those of this node would prove nothing.
+    void requireContact(String request) {
+        if (parts.outOfContact().isPresent()) {
+            throw new NodeException(
+                    ErrorCode.NOT_READY,
+                    request + " needs current keys, but this node is out of contact with its cluster; use another one");
+        }
+    }
+
+    private void requireSet(String id, String action) {
+        if (!find(id).maySetAll()) {
+            throw new NodeException(
+                    ErrorCode.DENIED, action + " the rollout " + id + " needs the right to set all its keys");
+        }
+    }
+
+    private RolloutView findToControl(String id) {
+        RolloutView view = find(id);
+        if (!view.mayControl()) {
+            throw new NodeException(
+                    ErrorCode.DENIED,
+                    "controlling the rollout " + id + " needs the right to deploy or to set all its keys");
+        }
+        return view;
+    }
+
+    private CompletableFuture<RolloutReport> control(
             String id, Predicate<RolloutStatus.State> hasWorked, Function<RolloutEngine, Preparation> request) {
         return session.start(answer -> whenReady(answer, () -> {
-            RolloutView view = find(id);
-            if (!view.mayControl()) {
-                throw new NodeException(
-                        ErrorCode.DENIED, "controlling the rollout " + id + " needs the right to set all its keys");
-            }
+            RolloutView view = findToControl(id);
             RolloutStatus.State state = view.status().state();
             if (state.hasEnded()) {
                 throw NodeException.conditionFailed("the rollout " + id + " has already ended: " + state.label(), null);
@@ -145,37 +175,42 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             String id,
             Predicate<RolloutStatus.State> hasWorked,
             Function<RolloutEngine, Preparation> request,
-            Answer<RolloutStatus> answer) {
-        RolloutAccess rollouts = parts.keys().rollouts();
-        rollouts.submit(request, answer.then(stored -> {
-            RolloutProgress rollout = rollouts.status(id)
-                    .orElseThrow(() -> new NodeException(
-                            ErrorCode.OUTCOME_UNKNOWN,
-                            "the node has stored the rollout " + id + " but cannot read it"));
-            RolloutStatus status = view(rollout).status();
+            Answer<RolloutReport> answer) {
+        parts.keys().rollouts().submit(request, ClusterVersion.V0_3, answer.then(written -> {
+            RolloutReport report = stored(id);
+            RolloutStatus status = report.status();
             if (!hasWorked.test(status.state())) {
                 throw new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN,
                         "the node has stored the request, but the state of the rollout " + id + " is "
                                 + status.state().label());
             }
-            answer.succeeded(status);
+            answer.succeeded(report);
         }));
     }
 
-    @Override
-    public CompletableFuture<RolloutStatus> awaitChange(RolloutStatus since) {
-        return await(since.id(), status -> !status.equals(since));
+    RolloutReport stored(String id) {
+        RolloutProgress rollout = parts.keys()
+                .rollouts()
+                .status(id)
+                .orElseThrow(() -> new NodeException(
+                        ErrorCode.OUTCOME_UNKNOWN, "the node has stored the rollout " + id + " but cannot read it"));
+        return view(rollout).report();
     }
 
     @Override
-    public CompletableFuture<RolloutStatus> awaitEnd(String id) {
-        return await(id, status -> status.state().hasEnded());
+    public CompletableFuture<RolloutReport> awaitChange(RolloutReport since) {
+        return await(since.id(), report -> report.hasChangedSince(since));
     }
 
-    private CompletableFuture<RolloutStatus> await(String id, Predicate<RolloutStatus> condition) {
-        Consumer<Answer<RolloutStatus>> check =
-                answer -> Optional.of(find(id).status()).filter(condition).ifPresent(answer::succeeded);
+    @Override
+    public CompletableFuture<RolloutReport> awaitEnd(String id) {
+        return await(id, report -> report.status().state().hasEnded());
+    }
+
+    private CompletableFuture<RolloutReport> await(String id, Predicate<RolloutReport> condition) {
+        Consumer<Answer<RolloutReport>> check =
+                answer -> Optional.of(find(id).report()).filter(condition).ifPresent(answer::succeeded);
         RolloutMonitor monitor = parts.rollouts().monitor();
         return session.start(answer -> whenReady(answer, () -> monitor.await(answer, () -> answer.run(check))));
     }
@@ -188,7 +223,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         });
     }
 
-    private RolloutView view(RolloutProgress rollout) {
+    RolloutView view(RolloutProgress rollout) {
         return new RolloutView(rollout, client.rights(), parts.keys().history());
     }
 
@@ -204,12 +239,12 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                                 + "; 'rumor rollout list' shows the ids"));
     }
 
-    private void whenReady(Answer<?> answer, Runnable action) {
+    void whenReady(Answer<?> answer, Runnable action) {
         after(session.ready(), answer, action);
     }
 
     /// Runs the action on the event loop. The node can stop being ready on the way there.
-    private void after(CompletableFuture<?> condition, Answer<?> answer, Runnable action) {
+    void after(CompletableFuture<?> condition, Answer<?> answer, Runnable action) {
         answer.whenComplete((result, failure) -> condition.cancel(false));
         condition.whenComplete((result, failure) -> {
             if (failure == null) {

@@ -1,6 +1,7 @@
 package dev.rumor.requests;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.HostState;
@@ -11,8 +12,12 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
+import dev.rumor.state.rollout.RolloutRequest;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Applies the rights of a client, and the purges of the history, to a rollout.
@@ -29,6 +34,12 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
     }
 
     boolean mayControl() {
+        return rollout.values().stream()
+                .allMatch(each -> maySet(each) || rights.allows(Rights.Action.DEPLOY, each.key()));
+    }
+
+    /// Whether the client may also skip the safeguards of the rollout.
+    boolean maySetAll() {
         return rollout.values().stream().allMatch(this::maySet);
     }
 
@@ -38,6 +49,48 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
     private boolean maySet(KeyEntry entry) {
         return rights.allows(Rights.Action.SET, entry.key());
+    }
+
+    RolloutReport report() {
+        RolloutStatus status = status();
+        Map<String, RolloutReport.Role> roles = new HashMap<>();
+        rollout.hosts()
+                .forEach(each -> roles.put(
+                        each.origin().name(),
+                        RolloutReport.Role.valueOf(each.role().name())));
+        RolloutProgress.Outlook outlook = rollout.outlook();
+        boolean hidesKeys = status.hiddenKeys() > 0
+                && !outlook.awaitsApproval()
+                && !status.state().hasEnded();
+        return new RolloutReport(
+                status,
+                coverage(),
+                Collections.frequency(rollout.coverage(), RolloutProgress.Coverage.UNTESTED),
+                roles,
+                rollout.services(),
+                Optional.ofNullable(rollout.deployment()).map(each -> deployment(each, status.started())),
+                hidesKeys ? "the hosts of the current stage" : outlook.waitingFor(),
+                outlook.awaitsApproval(),
+                outlook.remaining());
+    }
+
+    private Map<String, RolloutReport.Coverage> coverage() {
+        Map<String, RolloutReport.Coverage> byKey = new HashMap<>();
+        for (int k = 0; k < rollout.values().size(); k++) {
+            KeyEntry value = rollout.values().get(k);
+            if (mayGet(value)) {
+                byKey.put(
+                        value.key(),
+                        RolloutReport.Coverage.valueOf(rollout.coverage().get(k).name()));
+            }
+        }
+        return byKey;
+    }
+
+    private static RolloutReport.Deployment deployment(RolloutRequest.Deployment terms, Instant started) {
+        List<Integer> numbers =
+                terms.approvals().stream().map(index -> index + 1).toList();
+        return new RolloutReport.Deployment(terms.allowsUntested(), started.plus(terms.deadline()), numbers);
     }
 
     RolloutStatus status() {

@@ -9,6 +9,7 @@ import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RevertProgress;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
 /// Translates the requests of one client into calls of a [Session]. It stops reading from the connection while the
@@ -111,6 +113,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// The name that the client has stated.
     private String user = "";
 
+    private ClientIdentity identity = ClientIdentity.UNNAMED;
+
+    /// The session with this identity, for the reads of keys.
+    private Session reader;
+
     /// The last request about rollouts. The request and its reply can be large, so the next request waits for it.
     private CompletableFuture<Reply> rollout;
 
@@ -146,6 +153,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             ConnectionLimits.LimitedConnection connection,
             Logger log) {
         this.session = node.open(this, MAX_WAIT);
+        this.reader = session;
         this.services = new ServiceHandler(session, this::post);
         this.rollouts = new RolloutHandler(session);
         this.transport = transport;
@@ -221,11 +229,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 answerLarge(id, session.history().read(read.query(), ""), page -> new Reply.HistoryPage(id, page));
             case Request.Revert revert -> revert(id, revert, bytes);
             case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
-            case Request.Versions versions -> {
-                user = versions.user().isEmpty() ? user : versions.user();
-                log.debug("client {} has the release {}", channel.remoteAddress(), versions.client());
-                answer(id, session.versions(), result -> new Reply.Versions(id, result));
-            }
+            case Request.Versions versions -> greet(id, versions);
+            case Request.Usage usage ->
+                answerLarge(id, session.usage(usage.key(), usage.isPrefix()), result -> new Reply.Usage(id, result));
+            case Request.Schemas _ -> answerLarge(id, session.schemas().list(), rules -> new Reply.Schemas(id, rules));
+            case Request.SetSchema set -> setSchema(id, set, set.waitFor());
+            case Request.DeleteSchema delete -> deleteSchema(id, delete, delete.waitFor());
             case Request.Rollout call -> {
                 rollout = rollouts.answer(id, call.call(), user);
                 answer(id, rollout, reply -> reply);
@@ -256,6 +265,29 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
+    private void greet(long id, Request.Versions request) {
+        user = request.user().isEmpty() ? user : request.user();
+        identity = request.identity().equals(ClientIdentity.UNNAMED) ? identity : request.identity();
+        Session named = session.named(identity.name().isEmpty() ? user : identity.name());
+        reader = identity.isInspecting() ? named.inspecting() : named;
+        log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
+        answer(id, session.versions(), result -> new Reply.Versions(id, result));
+    }
+
+    private void setSchema(long id, Request.SetSchema request, Wait wait) {
+        answerLarge(
+                id,
+                session.schemas().set(request.rule(), note(request.message()), wait),
+                report -> new Reply.SchemaSet(id, report, wait));
+    }
+
+    private void deleteSchema(long id, Request.DeleteSchema request, Wait wait) {
+        answerLarge(
+                id,
+                session.schemas().delete(request.pattern(), note(request.message()), wait),
+                written -> new Reply.SchemaDeleted(id, written, wait));
+    }
+
     private void broadcast(long id, Request.Broadcast request) {
         EncodedBroadcast records = request.encoded(request.stopsAfterFailure() ? lastInSequence : null);
         Wait wait = request.waitFor();
@@ -271,8 +303,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void write(Request.Write request) {
         long id = request.id();
         OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
+        WriteNote note = new WriteNote(user, request.message(), request.isRestore());
         await(
-                session.write(request.changes(), request.attributes(), note(request.message()), request.waitFor()),
+                session.write(request.changes(), request.attributes(), note, request.waitFor()),
                 result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
                 failure -> reply.complete(failed(id, failure)));
     }
@@ -342,7 +375,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     writes -> reply(new Reply.History(id, writes)),
                     fail);
         } else {
-            Session keys = request.isStable() ? session.stable() : session;
+            Session keys = request.isStable() ? session.stable() : reader;
             await(keys.getAttributed(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
     }
@@ -442,6 +475,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             open(
                     read.id(),
                     reading.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
+                    UnaryOperator.identity(),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
         }
     }
@@ -449,7 +483,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
     private void openWatch(Request.Watch watch) {
         long id = watch.id();
-        Runnable open = () -> open(id, rollouts.watch(watch), batches -> requestKeys(id, watch.follows(), batches));
+        Runnable open = () -> open(
+                id,
+                rollouts.watch(reader, watch),
+                rollouts::follow,
+                batches -> requestKeys(id, watch.follows(), batches));
         if (session.isReady()) {
             open.run();
             return;
@@ -467,13 +505,15 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 });
     }
 
-    private <T> void open(long id, CompletableFuture<Batches<T>> opened, Consumer<Batches<T>> next) {
+    private <T> void open(
+            long id, CompletableFuture<Batches<T>> opened, UnaryOperator<Batches<T>> wrap, Consumer<Batches<T>> next) {
         opening = opened;
         await(
                 opened,
                 batches -> {
                     stream = batches;
-                    requestBatch = () -> next.accept(batches);
+                    Batches<T> wrapped = wrap.apply(batches);
+                    requestBatch = () -> next.accept(wrapped);
                     requestBatch.run();
                 },
                 failure -> sendBatch(failed(id, failure), true));

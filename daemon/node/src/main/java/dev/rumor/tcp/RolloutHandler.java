@@ -1,15 +1,18 @@
 package dev.rumor.tcp;
 
 import dev.rumor.api.Batches;
-import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
-import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.api.WatcherGate;
+import dev.rumor.api.WriteNote;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -22,7 +25,7 @@ final class RolloutHandler {
     private final Session session;
 
     /// The gate of the current watch.
-    private Optional<Rollouts.Gate> gate = Optional.empty();
+    private Optional<WatcherGate> gate = Optional.empty();
 
     RolloutHandler(Session session) {
         this.session = session;
@@ -30,21 +33,25 @@ final class RolloutHandler {
 
     CompletableFuture<Reply> answer(long id, RolloutCall call, String user) {
         Rollouts rollouts = session.rollouts();
-        Function<RolloutStatus, Reply> one =
-                status -> new Reply.Rollout(id, status, call.action() != RolloutCall.Action.PROGRESS);
+        Function<RolloutReport, Reply> one =
+                report -> new Reply.Rollout(id, report, call.action() != RolloutCall.Action.PROGRESS);
+        Function<DeployResult, Reply> deployed = result -> new Reply.Deployed(id, result);
+        DeployPlan plan = call.plan().orElseGet(() -> DeployPlan.of(List.of()));
         return switch (call.action()) {
-            case START -> reply(rollouts.start(call.plan().orElseThrow().rollout(), user), one);
+            case START -> reply(rollouts.start(plan.rollout(), plan.services(), user), one);
             case STATUS, PROGRESS -> reply(rollouts.status(call.rollout()), one);
             case ABORT -> reply(rollouts.abort(call.rollout(), user), one);
             case RESUME -> reply(rollouts.resume(call.rollout(), call.tolerated(), user), one);
             case PROMOTE -> reply(rollouts.promote(call.rollout(), user), one);
-            case DEPLOY, DRY_RUN, APPROVE, UNDO ->
-                CompletableFuture.failedFuture(new NodeException(ErrorCode.NEEDS_UPGRADE, "this node cannot deploy"));
+            case DEPLOY -> reply(rollouts.deploy(plan, user), deployed);
+            case DRY_RUN -> reply(rollouts.plan(plan, user), deployed);
+            case APPROVE -> reply(rollouts.approve(call.rollout(), user), one);
+            case UNDO -> reply(rollouts.undo(call.rollout(), new WriteNote(user, call.message())), one);
             case LIST ->
                 reply(
                         rollouts.list(),
                         all -> new Reply.Rollouts(
-                                id, all.stream().map(RolloutStatus::id).toList()));
+                                id, all.stream().map(RolloutReport::id).toList()));
         };
     }
 
@@ -56,16 +63,21 @@ final class RolloutHandler {
     }
 
     /// The gate opens first, so that the watcher receives no staged value without it.
-    CompletableFuture<Batches<KeyBatch>> watch(Request.Watch watch) {
+    CompletableFuture<Batches<KeyBatch>> watch(Session reader, Request.Watch watch) {
         if (!watch.gate().isEmpty()) {
-            CompletableFuture<Rollouts.Gate> opened = session.rollouts().openGate(watch.prefix(), watch.gate());
+            CompletableFuture<WatcherGate> opened = reader.openGate(watch.prefix(), watch.gate(), watch.sharesOutput());
             if (opened.isCompletedExceptionally()) {
                 return CompletableFuture.failedFuture(opened.exceptionNow());
             }
             gate = Optional.of(opened.resultNow());
         }
-        Session reading = watch.acceptsSuffixes() ? session.withCursorSuffixes() : session;
+        Session reading = watch.acceptsSuffixes() ? reader.withCursorSuffixes() : reader;
         return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
+    }
+
+    /// Lets the gate see the batches of its watch.
+    Batches<KeyBatch> follow(Batches<KeyBatch> batches) {
+        return gate.map(open -> open.follow(batches)).orElse(batches);
     }
 
     boolean hasGate() {
@@ -75,12 +87,12 @@ final class RolloutHandler {
     /// A report can arrive after its watch has ended, and then has no effect.
     void report(Request.Gate report) {
         String cursor = report.cursor();
-        gate.ifPresent(open ->
-                report.failure().ifPresentOrElse(reason -> open.failed(cursor, reason), () -> open.succeeded(cursor)));
+        gate.ifPresent(open -> report.failure()
+                .ifPresentOrElse(reason -> open.failed(cursor, reason, report.output()), () -> open.succeeded(cursor)));
     }
 
     void endRead() {
-        gate.ifPresent(Rollouts.Gate::close);
+        gate.ifPresent(WatcherGate::close);
         gate = Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -12,12 +13,14 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
+import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.protocol.SchemaMapper;
+import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -32,6 +35,7 @@ import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.ServiceReply;
 import dev.rumor.proto.client.v2.StatusReply;
+import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WriteReply;
 import dev.rumor.proto.client.v2.WriteRequest;
 import dev.rumor.protocol.Settings;
@@ -80,11 +84,11 @@ public final class ClientCodec {
         return switch (request.getAskedCase()) {
             case BROADCAST -> broadcast(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
-            case VERSIONS ->
-                versions(
-                        id,
-                        request.getVersions().getClient(),
-                        request.getVersions().getUser());
+            case VERSIONS -> versions(id, request.getVersions());
+            case USAGE ->
+                new Request.Usage(
+                        id, request.getUsage().getKey(), request.getUsage().getPrefix());
+            case SCHEMA -> SchemaCodec.decode(id, request.getSchema());
             case MEMBERS -> new Request.Members(id);
             case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
             case DOCTOR -> new Request.Doctor(id);
@@ -110,13 +114,13 @@ public final class ClientCodec {
             case GATE -> RolloutRequestCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
-            case USAGE, SCHEMA, ASKED_NOT_SET ->
+            case ASKED_NOT_SET ->
                 new Request.Faulty(new Reply.Failed(
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, diagnosis, doctor and backup",
+                                + " catalog, deployment, usage, schema, diagnosis, doctor and backup",
                         0));
         };
     }
@@ -180,18 +184,20 @@ public final class ClientCodec {
                 }
             }
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
-            return new Request.Write(id, changes, attributes, request.getMessage(), wait);
+            return new Request.Write(id, changes, attributes, request.getMessage(), wait, request.getRestore());
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }
     }
 
-    private static Request versions(long id, String client, String user) {
-        if (user.length() > HistoryMapper.MAX_USER_CHARACTERS) {
+    private static Request versions(long id, VersionsRequest request) {
+        String client = request.getClient();
+        ClientIdentity identity = new ClientIdentity(request.getName(), request.getInspecting());
+        if (Math.max(request.getUser().length(), identity.name().length()) > HistoryMapper.MAX_USER_CHARACTERS) {
             return invalid(id, "a user name has at most " + HistoryMapper.MAX_USER_CHARACTERS + " characters", 0);
         }
         return client.length() <= MAX_VERSION_CHARACTERS && MalformedException.isPrintable(client)
-                ? new Request.Versions(id, client, user)
+                ? new Request.Versions(id, client, request.getUser(), identity)
                 : invalid(id, "a version has at most " + MAX_VERSION_CHARACTERS + " printable characters", 0);
     }
 
@@ -291,8 +297,13 @@ public final class ClientCodec {
             case Reply.Value value ->
                 message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
             case Reply.Rollout rollout ->
-                message.getRolloutBuilder().setStatus(RolloutMapper.toProtobuf(rollout.status(), rollout.hasChanges()));
+                message.getRolloutBuilder().setStatus(DeployMapper.toProtobuf(rollout.report(), rollout.hasChanges()));
             case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());
+            case Reply.Deployed deployed -> message.setRollout(DeployMapper.toProtobuf(deployed.result()));
+            case Reply.Usage usage -> message.setUsage(UsageMapper.toProtobuf(usage.usage()));
+            case Reply.Schemas list -> message.setSchema(SchemaCodec.encode(list));
+            case Reply.SchemaSet set -> message.setSchema(SchemaMapper.toProtobuf(set.report(), set.waitFor()));
+            case Reply.SchemaDeleted deleted -> message.setSchema(SchemaCodec.encode(deleted));
             case Reply.History history -> message.setGet(values(history.writes()));
             case Reply.HistoryPage page -> message.setHistory(HistoryMapper.toProtobuf(page.page()));
             case Reply.Reverted reverted ->
@@ -328,7 +339,8 @@ public final class ClientCodec {
     private static GetReply.Builder value(AttributedValue value) {
         return values(List.of(value.value()))
                 .setFlags(value.attributes().flags())
-                .setRollout(value.attributes().rollout());
+                .setRollout(value.attributes().rollout())
+                .setRevert(value.attributes().isRevert());
     }
 
     private static GetReply.Builder values(List<KeyValue> values) {

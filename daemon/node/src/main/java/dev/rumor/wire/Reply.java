@@ -2,14 +2,18 @@ package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberFault;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.SchemaReport;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
@@ -109,7 +113,19 @@ public sealed interface Reply {
     record Catalog(long id, CatalogBatch batch) implements Reply {}
 
     /// @param hasChanges whether to send the keys and values
-    record Rollout(long id, RolloutStatus status, boolean hasChanges) implements Reply {}
+    record Rollout(long id, RolloutReport report, boolean hasChanges) implements Reply {}
+
+    /// The start of a deployment, or its dry run.
+    record Deployed(long id, DeployResult result) implements Reply {}
+
+    record Usage(long id, KeyUsage usage) implements Reply {}
+
+    record Schemas(long id, List<SchemaRule> rules) implements Reply {}
+
+    record SchemaSet(long id, SchemaReport report, Wait waitFor) implements Reply {}
+
+    /// @param written empty if the rule did not exist
+    record SchemaDeleted(long id, Optional<Acknowledgement> written, Wait waitFor) implements Reply {}
 
     /// The ids of the rollouts, the newest first.
     record Rollouts(long id, List<String> ids) implements Reply {}

@@ -1,10 +1,12 @@
 package dev.rumor.wire;
 
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
@@ -64,7 +66,13 @@ public sealed interface Request {
             implements Request {}
 
     /// Write keys.
-    record Write(long id, List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait waitFor)
+    record Write(
+            long id,
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            String message,
+            Wait waitFor,
+            boolean isRestore)
             implements Request {
 
         /// The size of all keys and values, and of the message.
@@ -96,13 +104,14 @@ public sealed interface Request {
             boolean follows,
             boolean isStable,
             String gate,
+            boolean sharesOutput,
             boolean acceptsSuffixes)
             implements Request {}
 
     record Rollout(long id, RolloutCall call) implements Request {}
 
     /// The result of the gate of this connection. It has no reply.
-    record Gate(long id, String cursor, Optional<String> failure) implements Request {}
+    record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
 
     /// Return one page of earlier values.
     record History(long id, HistoryQuery query) implements Request {}
@@ -125,7 +134,16 @@ public sealed interface Request {
 
     /// @param client the release of the client, as it has stated it
     /// @param user the unverified author of later writes; empty to keep the current one
-    record Versions(long id, String client, String user) implements Request {}
+    /// @param identity for later reads; [ClientIdentity#UNNAMED] keeps the current one
+    record Versions(long id, String client, String user, ClientIdentity identity) implements Request {}
+
+    record Usage(long id, String key, boolean isPrefix) implements Request {}
+
+    record Schemas(long id) implements Request {}
+
+    record SetSchema(long id, SchemaRule rule, String message, Wait waitFor) implements Request {}
+
+    record DeleteSchema(long id, String pattern, String message, Wait waitFor) implements Request {}
 
     record Members(long id) implements Request {}
 

@@ -1,6 +1,7 @@
 package dev.rumor.wire;
 
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.proto.client.v2.DeploySpec;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.RolloutSpec;
@@ -15,10 +16,18 @@ final class RolloutRequestCodec {
     /// Bounds the memory for decoding. The node has a lower limit.
     private static final int MAX_STAGES = 1024;
 
+    private static final int MAX_SERVICES = 1024;
+    private static final int MAX_APPROVALS = 64;
+    private static final int MAX_KEPT_KEYS = 1 << 18;
+
     private RolloutRequestCodec() {}
 
     static FieldLimits addLimits(FieldLimits limits) {
         return limits.with(RolloutRequest.getDescriptor(), RolloutRequest.PLAN_FIELD_NUMBER, 1)
+                .with(RolloutRequest.getDescriptor(), RolloutRequest.DEPLOYMENT_FIELD_NUMBER, 1)
+                .with(DeploySpec.getDescriptor(), DeploySpec.SERVICES_FIELD_NUMBER, MAX_SERVICES)
+                .with(DeploySpec.getDescriptor(), DeploySpec.KEPT_FIELD_NUMBER, MAX_KEPT_KEYS)
+                .with(DeploySpec.getDescriptor(), DeploySpec.APPROVE_AFTER_FIELD_NUMBER, MAX_APPROVALS)
                 .with(RolloutSpec.getDescriptor(), RolloutSpec.CHANGES_FIELD_NUMBER, ClientCodec.MAX_RECORDS)
                 .with(RolloutSpec.getDescriptor(), RolloutSpec.STAGES_FIELD_NUMBER, MAX_STAGES);
     }
@@ -33,7 +42,10 @@ final class RolloutRequestCodec {
 
     static Request decode(long id, GateReport report) {
         return new Request.Gate(
-                id, report.getCursor(), report.hasFailure() ? Optional.of(report.getFailure()) : Optional.empty());
+                id,
+                report.getCursor(),
+                report.hasFailure() ? Optional.of(report.getFailure()) : Optional.empty(),
+                report.getOutput());
     }
 
     static Request decode(long id, WatchRequest watch) {
@@ -47,6 +59,7 @@ final class RolloutRequestCodec {
                 watch.getFollow(),
                 watch.getStable(),
                 watch.getGate(),
+                watch.getShareOutput(),
                 watch.getCursorSuffixes());
     }
 }

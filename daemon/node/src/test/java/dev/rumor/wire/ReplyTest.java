@@ -27,6 +27,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.ServiceDefinition;
@@ -94,7 +95,7 @@ class ReplyTest {
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
-                new Reply.Rollout(15, rollout(), true),
+                new Reply.Rollout(15, RolloutReport.of(rollout()), true),
                 new Reply.Rollouts(16, List.of("r1")),
                 new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
                 new Reply.History(11, List.of(value, deleted)),
@@ -192,7 +193,7 @@ class ReplyTest {
 
     @Test
     void aRolloutKeepsAllItsFields() throws IOException {
-        ClientReply reply = encodeAndParse(new Reply.Rollout(1, rollout(), true));
+        ClientReply reply = encodeAndParse(new Reply.Rollout(1, RolloutReport.of(rollout()), true));
 
         assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(rollout());

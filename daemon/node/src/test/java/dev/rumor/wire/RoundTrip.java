@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.protocol.SchemaMapper;
 import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogRequest;
@@ -104,7 +105,9 @@ public final class RoundTrip {
             case Request.Versions versions ->
                 request.setVersions(VersionsRequest.newBuilder()
                         .setClient(versions.client())
-                        .setUser(versions.user()));
+                        .setUser(versions.user())
+                        .setName(versions.identity().name())
+                        .setInspecting(versions.identity().isInspecting()));
             case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
             case Request.Catalog catalog ->
                 request.setCatalog(CatalogRequest.newBuilder()
@@ -137,27 +140,44 @@ public final class RoundTrip {
             case Request.Write write ->
                 request.setWrite(
                         ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
-                                .setMessage(write.message()));
+                                .setMessage(write.message())
+                                .setRestore(write.isRestore()));
             case Request.Get get ->
                 request.setGet(GetRequest.newBuilder()
                         .setKey(get.key())
                         .setAfter(get.after())
                         .setStable(get.isStable())
                         .setHistory(get.needsHistory()));
-            case Request.Watch watch ->
-                request.setWatch(WatchRequest.newBuilder()
-                        .setPrefix(watch.prefix())
-                        .setAfter(watch.after())
-                        .setStable(watch.isStable())
-                        .setGate(watch.gate())
-                        .setCursorSuffixes(watch.acceptsSuffixes())
-                        .setFollow(watch.follows()));
+            case Request.Watch watch -> request.setWatch(watch(watch));
+            case Request.Usage usage ->
+                request.getUsageBuilder().setKey(usage.key()).setPrefix(usage.isPrefix());
+            case Request.Schemas list -> request.getSchemaBuilder().setList(true);
+            case Request.SetSchema set ->
+                request.setSchema(
+                        SchemaMapper.change(set.message(), set.waitFor()).setSet(SchemaMapper.toProtobuf(set.rule())));
+            case Request.DeleteSchema delete ->
+                request.setSchema(
+                        SchemaMapper.change(delete.message(), delete.waitFor()).setDelete(delete.pattern()));
             case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
             case Request.Gate gate ->
-                gate.failure().ifPresent(request.getGateBuilder().setCursor(gate.cursor())::setFailure);
+                gate.failure()
+                        .ifPresent(request.getGateBuilder()
+                                .setCursor(gate.cursor())
+                                .setOutput(gate.output())::setFailure);
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();
+    }
+
+    private static WatchRequest.Builder watch(Request.Watch watch) {
+        return WatchRequest.newBuilder()
+                .setPrefix(watch.prefix())
+                .setAfter(watch.after())
+                .setStable(watch.isStable())
+                .setGate(watch.gate())
+                .setShareOutput(watch.sharesOutput())
+                .setCursorSuffixes(watch.acceptsSuffixes())
+                .setFollow(watch.follows());
     }
 
     private static ReadRequest.Builder read(Request.Read read) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
@@ -58,14 +58,14 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
         if (wait.isEmpty()) {
             return answer.get();
         }
-        CompletableFuture<RolloutStatus> end = rollouts.awaitEnd(id(request));
+        CompletableFuture<RolloutReport> end = rollouts.awaitEnd(id(request));
         CompletableFuture<Boolean> waited = end.thenApply(status -> true)
                 .completeOnTimeout(false, wait.get().toNanos(), TimeUnit.NANOSECONDS);
         waited.whenComplete((result, failure) -> end.cancel(false));
         return ApiResponse.longPoll(waited, hasEnded -> answer.get());
     }
 
-    private static ApiResponse tagged(ApiRequest request, RolloutStatus status, boolean hasValues) {
+    private static ApiResponse tagged(ApiRequest request, RolloutReport status, boolean hasValues) {
         JsonObject json = hasValues ? RolloutJson.withValues(status) : RolloutJson.status(status);
         byte[] body = (json + "\n").getBytes(UTF_8);
         String tag = UUID.nameUUIDFromBytes(body).toString();
@@ -75,9 +75,9 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
         return new ApiResponse.Full(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
     }
 
-    private static long size(RolloutStatus status) {
-        return (long) HOST_BYTES * status.hosts().size()
-                + status.changes().stream()
+    private static long size(RolloutReport status) {
+        return (long) HOST_BYTES * status.status().hosts().size()
+                + status.status().changes().stream()
                         .mapToLong(each -> each.key().length() + (each.value() == null ? 0 : each.value().length))
                         .sum();
     }
@@ -99,7 +99,7 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
         return changed(writable(request).promote(id(request), author(request)));
     }
 
-    private static ApiResponse changed(CompletableFuture<RolloutStatus> result) {
+    private static ApiResponse changed(CompletableFuture<RolloutReport> result) {
         return ApiResponse.after(result, status -> ApiResponse.json(RolloutJson.status(status)));
     }
 

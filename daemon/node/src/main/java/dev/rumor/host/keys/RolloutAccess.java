@@ -2,6 +2,7 @@ package dev.rumor.host.keys;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
@@ -10,6 +11,7 @@ import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutProgress;
+import dev.rumor.state.rollout.RolloutRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,6 +65,15 @@ public final class RolloutAccess {
         return engine.hasPurgedPlan(key);
     }
 
+    public RolloutEngine.Preview preview(RolloutRequest request) {
+        return engine.preview(request);
+    }
+
+    /// See [RolloutEngine#hasWeakerStages].
+    public boolean hasWeakerStages(RolloutRequest request, List<String> defaultStages) {
+        return engine.hasWeakerStages(request, defaultStages);
+    }
+
     public StagedValues staged() {
         return engine.staged();
     }
@@ -77,8 +88,11 @@ public final class RolloutAccess {
     }
 
     /// The callback succeeds when the map has applied the record of the request.
-    public void submit(Function<RolloutEngine, Preparation> request, Callback<Acknowledgement> callback) {
-        writer.append(request.apply(engine), callback);
+    ///
+    /// @param needed the cluster version that the request needs
+    public void submit(
+            Function<RolloutEngine, Preparation> request, ClusterVersion needed, Callback<Acknowledgement> callback) {
+        writer.append(request.apply(engine), needed, callback);
         host.setTimer();
     }
 }

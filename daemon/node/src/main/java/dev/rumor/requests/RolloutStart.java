@@ -1,0 +1,217 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.host.keys.RolloutAccess;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.rollout.RolloutEngine;
+import dev.rumor.state.rollout.RolloutProgress;
+import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.usage.Use;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The steps from one plan to its rollout: the rights, the comparison of a deployment, the rules for values, the
+/// question about the users, and the record.
+@NullMarked
+final class RolloutStart {
+
+    private static final int ID_DIGITS = 10;
+
+    private final RolloutRequests requests;
+    private final NodeRequests parts;
+    private final RolloutAccess rollouts;
+    private final DeployPlan plan;
+    private final Attributes by;
+
+    RolloutStart(RolloutRequests requests, DeployPlan plan, String user) {
+        this.requests = requests;
+        this.parts = requests.parts();
+        this.rollouts = parts.keys().rollouts();
+        this.plan = plan;
+        this.by = requests.authorship(user, plan.rollout().message());
+    }
+
+    /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
+    void start(Answer<RolloutReport> answer) {
+        check(rights()::changeDenial);
+        requests.whenReady(answer, () -> {
+            if (!plan.services().isEmpty()) {
+                requireVersion("a rollout with services");
+            }
+            prepare(plan.changes(), null, answer, request -> submit(request, answer, answer::succeeded));
+        });
+    }
+
+    void deploy(boolean isDryRun, Answer<DeployResult> answer) {
+        check(change -> rights().deployDenial(change.key()));
+        plan.prune().ifPresent(prune -> Checks.allow(rights().deployDenial(prune.prefix())));
+        requests.whenReady(answer, () -> {
+            requireVersion("a deployment");
+            requests.requireContact("a deployment");
+            // A large prefix must not delay the event loop.
+            CompletableFuture<DeployDiff> diff = CompletableFuture.supplyAsync(
+                    () -> new DeployDiff(plan, parts.keys().map()), Thread::startVirtualThread);
+            requests.after(diff, answer, () -> deploy(diff.resultNow(), isDryRun, answer));
+        });
+    }
+
+    private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployResult> answer) {
+        refuseDuringRollout(diff);
+        if (diff.changes().isEmpty()) {
+            answer.succeeded(diff.result(Optional.empty(), isDryRun));
+            return;
+        }
+        List<Integer> approvals = plan.approvals().stream()
+                .map(number -> number - 1)
+                .distinct()
+                .sorted()
+                .toList();
+        RolloutRequest.Deployment terms =
+                new RolloutRequest.Deployment(plan.allowsUntested(), plan.deadline(), approvals);
+        Consumer<RolloutReport> succeed = report -> answer.succeeded(diff.result(Optional.of(report), isDryRun));
+        prepare(diff.changes(), terms, answer, request -> {
+            requireCare(request);
+            if (isDryRun) {
+                succeed.accept(preview(request));
+            } else {
+                submit(request, answer, succeed);
+            }
+        });
+    }
+
+    // --- checks
+
+    private Rights rights() {
+        return requests.client().rights();
+    }
+
+    private void check(Function<KeyChange, Optional<String>> denial) {
+        for (int k = 0; k < plan.changes().size(); k++) {
+            Checks.key(plan.changes().get(k).key(), k);
+            Checks.allow(denial.apply(plan.changes().get(k)), k);
+        }
+        plan.services().forEach(name -> Checks.parse(() -> ServiceLimits.serviceName(name)));
+    }
+
+    private void requireVersion(String feature) {
+        Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
+                .ifPresent(problem -> {
+                    throw problem;
+                });
+    }
+
+    /// A key that is unchanged now would get another value after the deployment has succeeded.
+    private void refuseDuringRollout(DeployDiff diff) {
+        for (RolloutProgress other : rollouts.list()) {
+            Optional<String> key = other.values().stream()
+                    .map(KeyEntry::key)
+                    .filter(diff::covers)
+                    .findFirst();
+            if (!other.phase().hasEnded() && key.isPresent()) {
+                throw new NodeException(
+                        ErrorCode.CONDITION_FAILED,
+                        "the rollout " + other.id() + " is already changing '" + key.get()
+                                + "'; wait for its end, or abort it");
+            }
+        }
+    }
+
+    /// Without this check, the right `deploy` could change all hosts at once, as `set` can.
+    private void requireCare(RolloutRequest request) {
+        Optional<String> denial = request.changes().stream()
+                .flatMap(each -> rights().denial(Rights.Action.SET, each.key()).stream())
+                .findFirst();
+        Checks.allow(denial.flatMap(
+                text -> findShortcut(request).map(shortcut -> text + ", which it needs for " + shortcut)));
+    }
+
+    private Optional<String> findShortcut(RolloutRequest request) {
+        if (plan.allowsUntested()) {
+            return Optional.of("untested values");
+        } else if (request.tolerated() > 0) {
+            return Optional.of("tolerating silent members");
+        } else if (request.soak().compareTo(RolloutPlan.DEFAULT_SOAK) < 0) {
+            return Optional.of("a soak time below " + Quantity.format(RolloutPlan.DEFAULT_SOAK));
+        } else if (rollouts.hasWeakerStages(request, List.of(RolloutPlan.DEFAULT_STAGES.split(",")))) {
+            return Optional.of("weaker stages than " + RolloutPlan.DEFAULT_STAGES);
+        }
+        return Optional.empty();
+    }
+
+    // --- the request for the engine
+
+    /// @param terms null for a plain rollout
+    /// @param next runs on the event loop
+    private void prepare(
+            List<KeyChange> changes,
+            RolloutRequest.@Nullable Deployment terms,
+            Answer<?> answer,
+            Consumer<RolloutRequest> next) {
+        ClientSession session = requests.session();
+        // The stages need the tags and checks of the members.
+        Consumer<Map<String, List<Use>>> answered = uses ->
+                requests.after(session.services().catalog(), answer, () -> next.accept(request(changes, uses, terms)));
+        List<String> keys = changes.stream().map(KeyChange::key).toList();
+        CompletableFuture<Boolean> validated = new SchemaRequests(session).check(changes, terms != null);
+        requests.after(validated, answer, () -> parts.rollouts().askUsers(keys, answered));
+    }
+
+    private RolloutRequest request(
+            List<KeyChange> changes, Map<String, List<Use>> uses, RolloutRequest.@Nullable Deployment terms) {
+        RolloutPlan rollout = plan.rollout();
+        List<Draft> drafts = changes.stream().map(this::draft).toList();
+        List<String> stages =
+                rollout.stages().stream().map(RolloutStage::toString).toList();
+        return new RolloutRequest(
+                drafts, stages, rollout.soak(), rollout.tolerated(), by, uses, plan.services(), terms);
+    }
+
+    private Draft draft(KeyChange change) {
+        KeyAttributes given = plan.attributes().getOrDefault(change.key(), KeyAttributes.NONE);
+        return KeyMapper.draft(change, Map.of(change.key(), given.withRevert(false)), System.currentTimeMillis());
+    }
+
+    private RolloutReport preview(RolloutRequest request) {
+        RolloutEngine.Preview preview = rollouts.preview(request);
+        if (preview.refusal() instanceof Preparation.Rejected rejected) {
+            throw KeyMapper.failure(rejected);
+        } else if (preview.refusal() instanceof Preparation.ConditionFailed failed) {
+            throw KeyMapper.failure(failed);
+        }
+        return requests.view(Objects.requireNonNull(preview.plan())).report();
+    }
+
+    private void submit(RolloutRequest request, Answer<?> answer, Consumer<RolloutReport> succeed) {
+        String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), ID_DIGITS);
+        boolean isPlain = request.deployment() == null && request.services().isEmpty();
+        rollouts.submit(
+                engine -> engine.start(id, request),
+                isPlain ? ClusterVersion.V0_3 : ClusterVersion.V0_4,
+                answer.then(written -> succeed.accept(requests.stored(id))));
+    }
+}
