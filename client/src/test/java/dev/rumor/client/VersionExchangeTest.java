@@ -86,6 +86,25 @@ class VersionExchangeTest {
     }
 
     @Test
+    void release03CannotIgnoreAPartOfADeployment() {
+        List.of(AskedCase.DEPLOYMENT, AskedCase.USAGE, AskedCase.SCHEMA).forEach(each -> refuse(each, "unknown"));
+        DeployPlan plan = DeployPlan.of(List.of(KeyChange.delete("a")));
+        try (RumorClient client = connect()) {
+            List<ThrowingCallable> requests = List.of(
+                    () -> client.deploy(plan),
+                    () -> client.planDeployment(plan),
+                    () -> client.startRollout(plan.rollout(), List.of("web")),
+                    () -> client.approveRollout("r1"),
+                    () -> client.undoRollout("r1", ""),
+                    () -> client.usage("a", false),
+                    client::schemas);
+            requests.forEach(each -> assertThatThrownBy(each)
+                    .hasMessageEndingWith("upgrade it to 0.4")
+                    .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE));
+        }
+    }
+
+    @Test
     void aDaemonOfRelease02CanBeUsed() {
         refuseVersions(ANSWER_OF_0_2);
         MembersReply.Builder members = MembersReply.newBuilder();

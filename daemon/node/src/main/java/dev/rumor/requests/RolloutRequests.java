@@ -115,8 +115,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return session.start(answer -> whenReady(answer, () -> {
             RolloutView view = findToControl(id);
             requireContact("an undo");
-            String message = note.message().isEmpty() ? "undo of the rollout " + id : note.message();
-            Attributes by = authorship(note.user(), message).asRevert();
+            Attributes by = authorship(note.user(), note.message()).asRevert();
             submit(id, any -> true, engine -> checked(engine.undo(id, by), view), answer);
         }));
     }

@@ -21,6 +21,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.HostState;
 import dev.rumor.client.RolloutStatus.State;
@@ -194,13 +195,13 @@ class RolloutClusterTest {
                     .id();
             Rollouts rollouts = session(node, "admin").rollouts();
             // Both ends wait for the first write, so the node stores and applies them together.
-            List<CompletableFuture<RolloutStatus>> results = CompletableFuture.supplyAsync(
+            List<CompletableFuture<RolloutReport>> results = CompletableFuture.supplyAsync(
                             () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
                             node.host().loop())
                     .join();
 
             assertFails(results.get(1), ErrorCode.OUTCOME_UNKNOWN, id + " is aborted");
-            assertThat(results.get(2).join().state()).isEqualTo(State.ABORTED);
+            assertThat(results.get(2).join().status().state()).isEqualTo(State.ABORTED);
             awaitText(node, "k", "none");
         }
     }
@@ -287,7 +288,8 @@ class RolloutClusterTest {
         Rollouts stranger = session(plain, "get other").rollouts();
         assertFails(partial.start(plan, ""), ErrorCode.DENIED, "s/secret");
         String id = stage(plan);
-        RolloutStatus status = partial.status(id).join();
+        RolloutReport report = partial.status(id).join();
+        RolloutStatus status = report.status();
         assertThat(status.changes()).containsExactly(set("s/open", "new"));
         assertThat(status.hiddenKeys()).isOne();
         List.of(partial.abort(id, ""), partial.resume(id, ""), partial.promote(id, ""))
@@ -295,7 +297,7 @@ class RolloutClusterTest {
         assertFails(stranger.status(id), ErrorCode.NOT_KNOWN, id);
         assertFails(stranger.openGate("s/", "reload"), ErrorCode.DENIED, "s/");
         assertThat(stranger.list().join()).isEmpty();
-        CompletableFuture<RolloutStatus> next = partial.awaitChange(status);
+        CompletableFuture<RolloutReport> next = partial.awaitChange(report);
         write(set("s/secret", "fix"));
         assertThat(next.join().toString()).contains("SUPERSEDED").doesNotContain("secret");
     }
@@ -328,7 +330,7 @@ class RolloutClusterTest {
                 .map(each -> each.join().toString())
                 .allSatisfy(text -> assertThat(text).contains(summary).doesNotContain("hunter2"));
         assertThat(METERS.getMetersAsString()).doesNotContain("hunter2");
-        assertThat(session(plain, "get *").rollouts().status(id).join().reason())
+        assertThat(session(plain, "get *").rollouts().status(id).join().status().reason())
                 .isEqualTo(summary + ": " + QUOTE);
     }
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.node.Rumor;
@@ -64,7 +65,7 @@ class RolloutRestartTest {
         awaitText(canary, "soaking", "new");
         until(() ->
                 canary.rollout(healthy).stage() == 1 && canary.rollout(ended).stage() == 1);
-        CompletableFuture<RolloutStatus> waiting =
+        CompletableFuture<RolloutReport> waiting =
                 session(canary, "admin").rollouts().awaitEnd(healthy);
         canary.close();
         assertFails(waiting, ErrorCode.STOPPED, "stop");

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
@@ -25,7 +30,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +75,25 @@ class ClientCodecTest {
         assertThat(waitOf(waits(Quorum.QUORUM_COUNT, 3, 1500))).isEqualTo(Wait.members(3, within));
         assertThat(waitOf(waits(Quorum.QUORUM_MAJORITY, 0, 1500))).isEqualTo(Wait.majority(within));
         assertThat(waitOf(waits(Quorum.QUORUM_ALL, 0, 1500))).isEqualTo(Wait.all(within));
+    }
+
+    @Test
+    void aDeploymentKeepsAllItsOptions() throws MalformedException {
+        DeployPlan plan = DeployPlan.of(List.of(KeyChange.set("p/a", new byte[1])))
+                .attributes(Map.of("p/a", KeyAttributes.NONE.withFlags(3)))
+                .prune(new DeployPlan.Prune("p/", true, Set.of("p/b")))
+                .services(List.of("web"))
+                .deadline(Duration.ofMinutes(7))
+                .allowUntested(true)
+                .approveAfter(List.of(2))
+                .message("why");
+        RolloutCall call = RolloutCall.of(RolloutCall.Action.DEPLOY, plan);
+        ClientRequest.Builder request =
+                ClientRequest.newBuilder().setId(ID).setDeployment(RolloutMapper.toProtobuf(call));
+        assertThat(decode(request)).isEqualTo(new Request.Rollout(ID, call));
+
+        request.getDeploymentBuilder().getDeploymentBuilder().addAllKept(Collections.nCopies(1 << 18, ""));
+        assertThat(((Request.Faulty) decode(request)).answer().text()).contains("at most 262,144");
     }
 
     private static Wait waitOf(ClientRequest.Builder request) throws MalformedException {
@@ -223,7 +249,7 @@ class ClientCodecTest {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, diagnosis, doctor and backup",
+                                + " catalog, deployment, usage, schema, diagnosis, doctor and backup",
                         0)));
     }
 

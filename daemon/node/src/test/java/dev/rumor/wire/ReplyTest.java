@@ -9,6 +9,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.HistoryEntry;
@@ -16,6 +17,7 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
@@ -30,6 +32,8 @@ import dev.rumor.client.Reverted;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.SchemaReport;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
@@ -37,10 +41,12 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
@@ -55,6 +61,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplyTest {
@@ -125,6 +132,70 @@ class ReplyTest {
                         new Purged(
                                 new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), List.of(Purged.RECORD_LOG)),
                         WAIT));
+        checkGolden(
+                Stream.concat(replies.stream(), repliesAboutDeployments(value)).toList());
+    }
+
+    private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
+        Acknowledgement written = new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
+        List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
+        return Stream.of(
+                new Reply.Deployed(
+                        52, new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false)),
+                new Reply.Usage(80, usage()),
+                new Reply.Schemas(81, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
+                new Reply.SchemaSet(82, new SchemaReport(written, 3, 2, 1, violations), WAIT),
+                new Reply.SchemaDeleted(83, Optional.of(written), WAIT));
+    }
+
+    private static RolloutReport report(Duration remaining) {
+        return new RolloutReport(
+                rollout(),
+                Map.of("a", RolloutReport.Coverage.TESTED, "b", RolloutReport.Coverage.UNTESTED),
+                2,
+                Map.of("web-1", RolloutReport.Role.USER),
+                List.of("web"),
+                Optional.of(new RolloutReport.Deployment(true, TIME, List.of(1))),
+                "an approval",
+                true,
+                remaining);
+    }
+
+    private static KeyUsage usage() {
+        KeyUsage.Command command = new KeyUsage.Command("nginx", KeyUsage.CommandState.FAILED, "code 1", "line", true);
+        KeyUsage.Client client = new KeyUsage.Client(
+                "web",
+                "k",
+                true,
+                KeyUsage.Kind.COMMAND,
+                TIME,
+                ID.toString(),
+                KeyUsage.Received.STAGED,
+                Optional.of(command));
+        return new KeyUsage(
+                "k", false, List.of(new KeyUsage.Host("db", KeyUsage.HostState.TOO_OLD, List.of(client), true)));
+    }
+
+    @Test
+    void reportsAndUsersKeepAllTheirFields() throws IOException {
+        RolloutReport report = report(Duration.ofSeconds(9));
+        ClientReply reply = encodeAndParse(new Reply.Rollout(1, report, true));
+
+        assertThat(DeployMapper.report(reply.getRollout().getStatus(), List.of()))
+                .isEqualTo(report);
+        assertThat(UsageMapper.hosts(encodeAndParse(new Reply.Usage(1, usage())).getUsage()))
+                .isEqualTo(usage().hosts());
+    }
+
+    @Test
+    void lessRemainingTimeIsNoChangeOfAReport() {
+        assertThat(report(Duration.ZERO).hasChangedSince(report(Duration.ofSeconds(9))))
+                .isFalse();
+        assertThat(report(Duration.ZERO).hasChangedSince(RolloutReport.of(rollout())))
+                .isTrue();
+    }
+
+    private static void checkGolden(List<Reply> replies) throws IOException {
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();

@@ -1,0 +1,324 @@
+package dev.rumor.rollouts;
+
+import static dev.rumor.rollouts.RolloutSteps.assertFails;
+import static dev.rumor.rollouts.RolloutSteps.session;
+import static dev.rumor.rollouts.RolloutSteps.set;
+import static dev.rumor.rollouts.RolloutSteps.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rumor.api.Rollouts;
+import dev.rumor.api.WriteNote;
+import dev.rumor.client.Address;
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutReport.Coverage;
+import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.SchemaRule;
+import dev.rumor.client.Wait;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// Deployments through the Java APIs. The tests share two nodes, and each uses its own keys. On both nodes, a watcher
+/// accepts all values below `used/`.
+class DeployRequestsTest {
+
+    private static final TestNodes NODES = new TestNodes();
+    private static final ConnectOptions OPTIONS = ConnectOptions.of(Duration.ofMinutes(1));
+    private static final List<KeyWatch> GATES = new ArrayList<>();
+    private static Rumor node;
+    private static RumorClient client;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = NODES.start("first");
+        Rumor second = NODES.start("second", node);
+        for (Rumor each : List.of(node, second)) {
+            until(() -> TestNodes.seesCompleteCluster(each, 2)
+                    && each.versions().cluster().equals("0.4"));
+            openGate(Address.parse(TestNodes.address(each)));
+        }
+        client = RumorClient.connect(Address.parse(TestNodes.address(node)), OPTIONS, ClientIdentity.INSPECTING);
+    }
+
+    private static void openGate(Address address) {
+        KeyWatch gate = KeyWatch.openGate("used/", "reload", List.of(address), OPTIONS, null);
+        GATES.add(gate);
+        Thread.startVirtualThread(() -> gate.forEachRemaining(event -> {
+            if (event instanceof KeyEvent.Live(String cursor)) {
+                gate.reportSuccess(cursor);
+            }
+        }));
+    }
+
+    @AfterAll
+    static void stop() {
+        GATES.forEach(KeyWatch::close);
+        client.close();
+        NODES.close();
+    }
+
+    private static void write(KeyChange... changes) {
+        client.write(List.of(changes), Wait.all(Duration.ofMinutes(1)));
+    }
+
+    private static DeployPlan quick(KeyChange... changes) {
+        return DeployPlan.of(List.of(changes)).stages("1,all").soak(Duration.ZERO);
+    }
+
+    private static String id(DeployResult started) {
+        return started.rollout().orElseThrow().id();
+    }
+
+    private static RolloutReport complete(DeployPlan plan) {
+        RolloutReport end = client.awaitRolloutReport(id(client.deploy(plan)), report -> {});
+        assertThat(end.hasSucceeded()).as("%s", end).isTrue();
+        return end;
+    }
+
+    private static List<String> values(String prefix) {
+        return client.list(prefix).stream()
+                .map(each -> each.key().substring(prefix.length()) + "="
+                        + each.text().orElseThrow())
+                .toList();
+    }
+
+    private static void assertRefused(DeployPlan plan, ErrorCode code, String message) {
+        assertThatThrownBy(() -> client.planDeployment(plan))
+                .hasMessageContaining(message)
+                .hasFieldOrPropertyWithValue("code", code);
+        assertFails(session(node, "admin").rollouts().deploy(plan, ""), code, message);
+    }
+
+    @Test
+    void onlyChangedKeysAreValidatedTestedAndWritten() {
+        write(set("used/same.json", "{invalid"), set("used/changed", "old"));
+        DeployPlan plan = quick(set("used/same.json", "{invalid"), set("used/changed", "new"), set("idle", "new"));
+
+        RolloutReport end = complete(plan);
+
+        assertThat(end.coverage()).isEqualTo(Map.of("used/changed", Coverage.TESTED, "idle", Coverage.UNUSED));
+        assertThat(end).isEqualTo(node.rolloutReport(end.id()));
+        assertThat(client.readHistory(HistoryQuery.ofKey("used/same.json")).entries())
+                .hasSize(1);
+        DeployResult again = node.deploy(plan).join();
+        assertThat(again.rollout()).isEmpty();
+        assertThat(again.unchanged()).isEqualTo(3);
+    }
+
+    @Test
+    void aDryRunShowsTheDifferencesAndTheHostsAndWritesNothing() {
+        write(set("used/dry/a", "old"), set("used/dry/gone", "old"));
+
+        DeployResult result =
+                client.planDeployment(quick(set("used/dry/a", "new")).prune("used/dry/"));
+
+        assertThat(result.changes()).containsExactly(set("used/dry/a", "new"), KeyChange.delete("used/dry/gone"));
+        assertThat(result.previous()).isEqualTo(client.list("used/dry/"));
+        RolloutReport report = result.rollout().orElseThrow();
+        assertThat(report.roles())
+                .isEqualTo(Map.of("first", RolloutReport.Role.USER, "second", RolloutReport.Role.USER));
+        assertThat(client.rolloutReports()).noneMatch(each -> each.coverage().containsKey("used/dry/a"));
+    }
+
+    @Test
+    void pruningKeepsLifetimesAndNeedsForceForMostKeys() {
+        write(
+                set("p/a", "1"),
+                set("p/b", "1"),
+                set("p/c", "1"),
+                set("p/up", "1").whileUp(true),
+                set("p/ttl", "1").ttl(Duration.ofHours(1)));
+        DeployPlan plan = quick(set("p/a", "1"));
+        assertRefused(plan.prune("p/"), ErrorCode.INVALID, "2 of 3 keys");
+        assertRefused(plan.prune("", true), ErrorCode.INVALID, "not empty");
+        assertRefused(quick().prune("p/", true), ErrorCode.INVALID, "at least one key");
+
+        complete(plan.prune("p/", true));
+
+        assertThat(values("p/")).containsExactly("a=1", "ttl=1", "up=1");
+    }
+
+    @Test
+    void anInputThatExceedsARequestCanHaveFewChanges() {
+        List<KeyChange> all = new ArrayList<>(
+                IntStream.range(0, 5_000).mapToObj(k -> set("big/" + k, "old")).toList());
+        assertRefused(quick().changes(all), ErrorCode.TOO_LARGE, "4096");
+        client.write(all.subList(0, 2_500), Wait.local());
+        client.write(all.subList(2_500, 5_000), Wait.local());
+        all.set(0, set("big/0", "new"));
+        all.removeLast();
+
+        DeployResult result = client.deploy(quick().changes(all).prune("big/"));
+
+        assertThat(result.changes()).containsExactly(set("big/0", "new"), KeyChange.delete("big/4999"));
+        assertThat(result.unchanged()).isEqualTo(4_998);
+    }
+
+    @Test
+    void otherFlagsAreAChange() {
+        write(set("flagged", "same"));
+        KeyAttributes flags = KeyAttributes.NONE.withFlags(7);
+        DeployPlan plan = quick(set("flagged", "same")).attributes(Map.of("flagged", flags));
+
+        complete(plan);
+
+        assertThat(client.getStable("flagged", "", Duration.ZERO).orElseThrow().attributes())
+                .isEqualTo(flags);
+        assertThat(client.deploy(plan).rollout()).isEmpty();
+    }
+
+    @Test
+    void anInvalidPlanNamesItsProblem() {
+        write(set("exists", "1"));
+        DeployPlan plan = quick(set("used/invalid", "1"));
+        assertRefused(quick(set("bad.json", "{")), ErrorCode.INVALID, "bad.json");
+        assertRefused(quick(set("k", "1"), set("k", "2")), ErrorCode.INVALID, "twice");
+        assertRefused(quick(set("exists", "1").ifAbsent()), ErrorCode.CONDITION_FAILED, "exists");
+        assertRefused(plan.services(List.of("a b")), ErrorCode.INVALID, "service");
+        assertRefused(plan.approveAfter(List.of(0)), ErrorCode.INVALID, "approv");
+        assertRefused(plan.approveAfter(List.of(3)), ErrorCode.INVALID, "approv");
+        assertRefused(plan.deadline(Duration.ofSeconds(-1)), ErrorCode.INVALID, "deadline");
+        assertRefused(plan.deadline(Duration.ofSeconds(Long.MAX_VALUE)), ErrorCode.INVALID, "deadline");
+    }
+
+    @Test
+    void aStageWaitsForItsApproval() {
+        write(set("used/approved", "old"));
+        String id = id(client.deploy(quick(set("used/approved", "new")).approveAfter(List.of(1))));
+        until(() -> client.rolloutReport(id).awaitsApproval());
+        assertThat(client.rollout(id).state()).isEqualTo(State.PAUSED);
+        assertThat(client.rolloutReport(id).deployment().orElseThrow().approvals())
+                .containsExactly(1);
+        // The stable value is still the wanted one, but "no change" would be a false success.
+        assertRefused(quick(set("used/approved", "old")), ErrorCode.CONDITION_FAILED, id);
+        assertFails(session(node, "get used/").rollouts().approve(id, ""), ErrorCode.DENIED, "deploy");
+
+        client.approveRollout(id);
+
+        assertThat(node.awaitRolloutReport(id).join().hasSucceeded()).isTrue();
+    }
+
+    @Test
+    void theDeadlineAbortsADeployment() {
+        DeployPlan plan =
+                quick(set("used/late", "new")).approveAfter(List.of(1)).deadline(Duration.ofSeconds(1));
+
+        RolloutReport end = node.awaitRolloutReport(id(client.deploy(plan))).join();
+
+        assertThat(end.status().state()).isEqualTo(State.ABORTED);
+        assertThat(end.status().reason()).contains("deadline");
+        assertThat(end.hasSucceeded()).isFalse();
+        assertThatThrownBy(() -> client.undoRollout(end.id(), ""))
+                .hasFieldOrPropertyWithValue("code", ErrorCode.CONDITION_FAILED);
+    }
+
+    @Test
+    void anUndoRestoresAllKeysDespiteARule() {
+        write(set("u/a", "old"), set("u/gone", "old"));
+        String id = complete(quick(set("u/a", "1"), set("u/added", "2")).prune("u/"))
+                .id();
+        client.setSchema(SchemaRule.ofFormat("u/", "number"), "", Wait.local());
+
+        session(node, "deploy u/").rollouts().undo(id, WriteNote.NONE).join();
+
+        assertThat(values("u/")).containsExactly("a=old", "gone=old");
+        assertThat(client.readHistory(HistoryQuery.ofPrefix("u/")).entries().subList(0, 3))
+                .allMatch(each -> each.attributes().isRevert() && each.message().contains(id));
+        assertThat(client.deploy(quick(set("u/a", "old"))).rollout()).isEmpty();
+    }
+
+    @Test
+    void anUndoDoesNotReplaceALaterWrite() {
+        String id =
+                complete(quick(set("later/a", "new"), set("later/b", "new"))).id();
+        write(set("later/b", "fix"));
+
+        assertThatThrownBy(() -> client.undoRollout(id, "why"))
+                .hasMessageContaining("later/b")
+                .hasFieldOrPropertyWithValue("code", ErrorCode.CONDITION_FAILED);
+        assertThat(values("later/")).containsExactly("a=new", "b=fix");
+    }
+
+    @Test
+    void theRightToDeployAllowsOnlyCarefulPlansOfItsPrefix() {
+        Rollouts ci = session(node, "deploy used/ci/").rollouts();
+        DeployPlan plan = DeployPlan.of(List.of(set("used/ci/a", "new")));
+        assertFails(ci.deploy(plan.allowUntested(true), ""), ErrorCode.DENIED, "untested");
+        assertFails(ci.deploy(plan.tolerated(1), ""), ErrorCode.DENIED, "silent");
+        assertFails(ci.deploy(plan.soak(Duration.ofSeconds(59)), ""), ErrorCode.DENIED, "soak");
+        assertFails(ci.deploy(plan.stages("all"), ""), ErrorCode.DENIED, "weaker stages");
+        assertFails(ci.deploy(plan.prune("used/"), ""), ErrorCode.DENIED, "'deploy' for 'used/'");
+        assertFails(ci.plan(quick(set("other", "")), ""), ErrorCode.DENIED, "'deploy' for 'other'");
+        assertFails(ci.start(plan.rollout(), ""), ErrorCode.DENIED, "'set'");
+        assertFails(session(node, "set *").rollouts().plan(plan, ""), ErrorCode.DENIED, "'get'");
+        assertFails(
+                session(node, "deploy *").write(plan.changes(), Map.of(), WriteNote.NONE, Wait.local()),
+                ErrorCode.DENIED,
+                "'set'");
+        assertThat(ci.plan(plan, "").join().changes()).isEqualTo(plan.changes());
+    }
+
+    @Test
+    void theRightToDeployCannotWeakenAnOpenDeployment() {
+        Rollouts ci = session(node, "deploy used/open/").rollouts();
+        DeployPlan plan = DeployPlan.of(List.of(set("used/open/a", "new"), set("used/open/secret", "new")));
+        String id = id(ci.deploy(plan.soak(Duration.ofHours(1)), "").join());
+
+        assertFails(ci.promote(id, ""), ErrorCode.DENIED, "right to set");
+        assertFails(ci.resume(id, OptionalInt.of(1), ""), ErrorCode.DENIED, "right to set");
+        Rollouts partial = session(node, "deploy used/open/a").rollouts();
+        assertFails(partial.abort(id, ""), ErrorCode.DENIED, "all its keys");
+        assertThat(partial.status(id).join().toString()).doesNotContain("secret");
+        ci.resume(id, "").join();
+        assertThat(ci.abort(id, "").join().status().state()).isEqualTo(State.ABORTED);
+    }
+
+    @Test
+    void aPromotedDeploymentWithoutATestHasNotSucceeded() {
+        String id = id(client.deploy(quick(set("used/promoted", "new")).soak(Duration.ofHours(1))));
+
+        assertThat(client.promoteRollout(id).state()).isEqualTo(State.COMPLETED);
+
+        assertThat(client.rolloutReport(id).keys(Coverage.UNTESTED)).containsExactly("used/promoted");
+        assertThat(client.rolloutReport(id).hasSucceeded()).isFalse();
+    }
+
+    @Test
+    void aDeploymentNeedsTheNewClusterVersion() throws IOException {
+        DeployPlan plan = quick(set("k", "new"));
+        Rollouts held = session(NODES.start("held", Map.of("max-cluster-version", "0.3")), "admin")
+                .rollouts();
+        List.of(held.deploy(plan, ""), held.plan(plan, ""), held.start(plan.rollout(), List.of("web"), ""))
+                .forEach(each -> assertFails(each, ErrorCode.NEEDS_UPGRADE, "upgrade held"));
+
+        Rumor alone = NODES.start("alone");
+        alone.planDeployment(plan).join();
+        assertThat(alone.versions().cluster()).isEqualTo("0.2");
+        assertThat(alone.awaitRolloutReport(id(alone.deploy(plan).join()))
+                        .join()
+                        .hasSucceeded())
+                .isTrue();
+        assertThat(alone.versions().cluster()).isEqualTo("0.4");
+    }
+}
