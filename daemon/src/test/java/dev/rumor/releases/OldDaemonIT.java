@@ -228,6 +228,8 @@ class OldDaemonIT {
             assertRolloutIsRefused(lone, "needs the cluster version 0.3");
             assertRolloutIsRefused(n1, "without rollouts");
         } else {
+            assertRolloutIsRefused(lone, "needs the cluster version 0.4", "--service=web");
+            assertRolloutIsRefused(n1, "without deployments", "--service=web");
             cluster.run(CURRENT, lone, "rollout", "start", "cluster", "9", "--stages=1,all", "--soak=100ms");
             awaitKeys(all, Map.of("lone", "1", "cluster", "9"));
             cluster.use(old, n1, client -> client.set("cluster", "2"));
@@ -241,8 +243,10 @@ class OldDaemonIT {
         }
     }
 
-    private void assertRolloutIsRefused(Host host, String reason) {
-        Program rollout = cluster.startCommand(CURRENT, List.of(host), "rollout", "start", "cluster", "9");
+    private void assertRolloutIsRefused(Host host, String reason, String... options) {
+        String[] arguments = Stream.concat(Stream.of("rollout", "start", "cluster", "9"), Stream.of(options))
+                .toArray(String[]::new);
+        Program rollout = cluster.startCommand(CURRENT, List.of(host), arguments);
         assertThat(rollout.exitCode()).isOne();
         assertThat(String.join("\n", rollout.errorLines())).contains(reason, "upgrade");
     }

@@ -140,7 +140,12 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             WriteNote note,
             Wait last,
             Consumer<RevertProgress> steps,
-            Answer<Reverted> answer) {}
+            Answer<Reverted> answer) {
+
+        Progress withoutMark() {
+            return new Progress(planned, false, note, last, steps, answer);
+        }
+    }
 
     private void begin(Revert revert, Progress progress) {
         RevertPlan plan = progress.planned().plan();
@@ -200,7 +205,11 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 session.start(step -> keys.write(part.changes(), attributes, progress.note(), wait, step));
         answer.onCancel(() -> write.cancel(false));
         write.whenComplete((result, failure) -> {
-            if (failure != null) {
+            if (failure != null
+                    && progress.isMarked()
+                    && NodeException.of(failure).code() == ErrorCode.QUOTA) {
+                write(progress.withoutMark(), index, written); // a full map may only lack room for the marks
+            } else if (failure != null) {
                 String done = "the revert has stopped after " + written + " of " + plan.changes() + " keys";
                 answer.failed(written == 0 ? NodeException.of(failure) : partial(done, failure));
             } else if (isLast) {

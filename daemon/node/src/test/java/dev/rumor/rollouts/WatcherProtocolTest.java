@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Health;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -16,6 +17,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RumorClient;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,14 +77,14 @@ class WatcherProtocolTest {
         Map<String, String> durable = Map.of("ephemeral", "false", "data-dir", directory.toString());
         start(durable);
         client.write(List.of(set("a", "old"), set("b", "old")), Wait.local());
-        client.delete("b");
+        RecordId deletion = client.delete("b");
         client.write(List.of(set("a", "new"), set("b", "new")), Wait.local());
         try (KeyWatch watch = client.watch("", "")) {
             assertThat(marks(watch)).isEqualTo(Map.of("a", false, "b", false));
-            for (String key : List.of("a", "b")) {
-                client.revert(Revert.ofKey(key));
-                assertThat(marks(watch)).isEqualTo(Map.of(key, true));
-            }
+            client.revert(Revert.ofKey("a"));
+            assertThat(marks(watch)).isEqualTo(Map.of("a", true));
+            client.revert(new Revert("b", false, Optional.of(deletion), Optional.empty(), ""));
+            assertThat(marks(watch)).isEqualTo(Map.of("b", true));
         }
         client.close();
         node.close();
@@ -107,6 +110,19 @@ class WatcherProtocolTest {
 
         assertThat(client.getStable("a", "", Duration.ZERO).orElseThrow().attributes())
                 .isEqualTo(KeyAttributes.NONE);
+    }
+
+    @Test
+    void theMarkDoesNotPreventARevertInAFullMap() throws IOException {
+        start(Map.of("max-keys-bytes", "1MiB"));
+        client.write(List.of(set("a", "old"), set("filler", "")), Wait.local());
+        client.write(List.of(set("a", "new")), Wait.local());
+        Health.Keys keys = client.health().orElseThrow().keys();
+        client.set("filler", new byte[(int) (keys.maxBytes() - keys.bytes())]);
+
+        client.revert(Revert.ofKey("a"));
+
+        assertThat(client.get("a").flatMap(KeyValue::text)).contains("old");
     }
 
     @Test
