@@ -167,7 +167,7 @@ public final class Simulation {
         gates = newGates;
     }
 
-    SimulatedGates gates() {
+    public SimulatedGates gates() {
         return gates;
     }
 

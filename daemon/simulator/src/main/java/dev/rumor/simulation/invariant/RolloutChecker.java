@@ -1,5 +1,8 @@
 package dev.rumor.simulation.invariant;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -11,6 +14,7 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,12 +35,27 @@ public final class RolloutChecker implements SimulationObserver {
 
     private static final String ENTRIES = SystemKeys.of("rollout/");
 
+    /// What the program of a host has really done since the host began to show the values of a rollout.
+    @FunctionalInterface
+    public interface Evidence {
+        boolean hasWorked(SimulatedHost host, String id);
+
+        /// The keys that the program has received before its gate passed.
+        default List<String> testedKeys(SimulatedHost host, String id) {
+            return List.of();
+        }
+    }
+
     private record Exposure(Origin member, long since) {}
 
     private static final class Model {
         private final String id;
         private final RolloutRequest request;
+        private final List<Draft> changes;
         private final Set<Origin> members;
+        private final RolloutAudience audience;
+        private final Set<Origin> substitutes = new HashSet<>();
+        private final Set<String> tested = new HashSet<>();
         private final Map<Origin, Integer> stages = new HashMap<>();
         private final Map<SimulatedHost, Exposure> showing = new HashMap<>();
         private final Set<Origin> healthy = new HashSet<>();
@@ -46,34 +64,61 @@ public final class RolloutChecker implements SimulationObserver {
         private final Set<SimulatedDisk> entered = new HashSet<>();
 
         private final Set<SimulatedDisk> left = new HashSet<>();
+        private List<String> plannedStages = List.of();
+        private int approvals;
         private int reachedStage;
         private int tolerated;
         private boolean mayBeStable;
 
-        Model(String id, RolloutRequest request, Set<Origin> members) {
+        Model(String id, RolloutRequest request, List<Draft> changes, Set<Origin> members, RolloutAudience audience) {
             this.id = id;
             this.request = request;
+            this.changes = changes;
             this.members = members;
+            this.audience = audience;
             this.tolerated = request.tolerated();
         }
     }
 
     private final Simulation simulation;
-    private final BiPredicate<SimulatedHost, String> hasWorked;
+    private final Evidence evidence;
+    private final Set<Origin> departed = new HashSet<>();
     private final Map<String, Model> rollouts = new LinkedHashMap<>();
 
-    /// @param hasWorked whether a host has worked with the values of a rollout since it began to show them
-    public RolloutChecker(Simulation simulation, BiPredicate<SimulatedHost, String> hasWorked) {
+    public RolloutChecker(Simulation simulation, Evidence evidence) {
         this.simulation = simulation;
-        this.hasWorked = hasWorked;
+        this.evidence = evidence;
     }
 
-    /// @param request its values differ from all others
+    /// @param request its new values differ from all others that can become stable
     public void started(SimulatedHost host, String id, RolloutRequest request) {
         Set<Origin> members = host.status().members().stream()
                 .map(each -> each.member().origin())
                 .collect(Collectors.toSet());
-        rollouts.put(id, new Model(id, request, members));
+        List<Draft> changes = stagedChanges(host, request);
+        RolloutAudience audience =
+                new RolloutAudience(request, changes, host.status().members(), simulation.gates());
+        rollouts.put(id, new Model(id, request, changes, members, audience));
+    }
+
+    /// The changes that differ from the stable values of this host.
+    public static List<Draft> realChanges(SimulatedHost host, RolloutRequest request) {
+        return request.changes().stream()
+                .filter(each -> {
+                    KeyEntry stable = host.replica().map().get(each.key());
+                    return !Arrays.equals(each.value(), stable == null ? null : stable.value());
+                })
+                .toList();
+    }
+
+    /// A rollout stages unchanged values only if it has no others.
+    public static List<Draft> stagedChanges(SimulatedHost host, RolloutRequest request) {
+        List<Draft> changes = realChanges(host, request);
+        return changes.isEmpty() ? request.changes() : changes;
+    }
+
+    public void approved(String id) {
+        model(id).approvals++;
     }
 
     public void resumed(String id, int tolerated) {
@@ -125,18 +170,33 @@ public final class RolloutChecker implements SimulationObserver {
             if (rollout.showing.putIfAbsent(host, new Exposure(host.origin(), simulation.now())) == null) {
                 rollout.entered.add(host.disk());
                 checkStage(host, rollout);
-                Violation.unless(
-                        rollout.stages.getOrDefault(host.origin(), Integer.MAX_VALUE) <= rollout.reachedStage,
-                        "%s shows the staged values of %s outside the reached stages",
-                        host,
-                        rollout.id);
+                checkTurn(host.origin(), rollout);
             }
+        }
+    }
+
+    /// A member of a later stage can replace a canary that has left the cluster.
+    private void checkTurn(Origin member, Model rollout) {
+        Violation.unless(
+                rollout.audience.mayShow(member) && rollout.stages.containsKey(member),
+                "%s shows %s, which does not concern it",
+                member,
+                rollout.id);
+        if (!selected(rollout, rollout.reachedStage + 1).contains(member)) {
+            rollout.substitutes.add(member);
+            long vacancies =
+                    rollout.stages.keySet().stream().filter(departed::contains).count();
+            Violation.unless(
+                    rollout.substitutes.size() <= vacancies * Math.max(1, rollout.audience.maxGroups()),
+                    "%s shows the staged values of %s outside the reached stages",
+                    member,
+                    rollout.id);
         }
     }
 
     /// A copy of a map can bring the final values one by one, so this checks what a client reads.
     private static void checkValues(SimulatedHost host, Model rollout) {
-        for (Draft change : rollout.request.changes()) {
+        for (Draft change : rollout.changes) {
             KeyEntry staged = host.replica().rollouts().staged().find(change.key());
             KeyEntry shown = staged != null ? staged : host.replica().map().get(change.key());
             Violation.unless(
@@ -155,12 +215,26 @@ public final class RolloutChecker implements SimulationObserver {
     }
 
     private void noteHealth(SimulatedHost host, Model rollout, Exposure exposure) {
-        if (simulation.now() - exposure.since >= rollout.request.soak().toNanos() && hasWorked.test(host, rollout.id)) {
+        if (simulation.now() - exposure.since >= rollout.request.soak().toNanos()
+                && evidence.hasWorked(host, rollout.id)) {
             rollout.healthy.add(exposure.member);
+        }
+        if (rollout.healthy.contains(exposure.member)) {
+            rollout.tested.addAll(evidence.testedKeys(host, rollout.id));
         }
     }
 
     // --- stages
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.SaveEntry(Removal removal)
+                    && (removal.reason() == Removal.Reason.LEFT || removal.reason() == Removal.Reason.EVICTED)) {
+                departed.add(removal.origin());
+            }
+        }
+    }
 
     @Override
     public void keysChanged(SimulatedHost host, List<StateEvent> events) {
@@ -169,7 +243,7 @@ public final class RolloutChecker implements SimulationObserver {
                 KeyEntry entry = changed.after();
                 if (entry.key().startsWith(ENTRIES)) {
                     rollouts.values().stream()
-                            .filter(rollout -> entry.key().startsWith(rollout.id + "/", ENTRIES.length()))
+                            .filter(rollout -> (entry.key() + "/").startsWith(rollout.id + "/", ENTRIES.length()))
                             .forEach(rollout -> checkStage(host, rollout));
                 } else if (entry.isVisible() && !SystemKeys.contains(entry.key())) {
                     rollouts.values().forEach(rollout -> checkStable(entry, rollout));
@@ -180,17 +254,28 @@ public final class RolloutChecker implements SimulationObserver {
 
     private void checkStable(KeyEntry entry, Model rollout) {
         if (!rollout.mayBeStable
-                && rollout.request.changes().stream().anyMatch(each -> Arrays.equals(each.value(), entry.value()))) {
-            checkHealthyBefore(rollout, rollout.request.stages().size(), "becomes stable");
+                && rollout.changes.stream().anyMatch(each -> Arrays.equals(each.value(), entry.value()))) {
+            checkHealthyBefore(rollout, Integer.MAX_VALUE, "becomes stable");
+            Deployment deployment = rollout.request.deployment();
+            Violation.unless(
+                    deployment == null
+                            || deployment.allowsUntested()
+                            || rollout.tested.containsAll(rollout.audience.usedKeys()),
+                    "%s becomes stable, but has tested only %s",
+                    rollout.id,
+                    rollout.tested);
             rollout.mayBeStable = true;
         }
     }
 
     private void checkStage(SimulatedHost host, Model rollout) {
         host.replica().rollouts().status(rollout.id).ifPresent(status -> {
-            if (rollout.stages.isEmpty()) {
+            if (rollout.plannedStages.isEmpty()) {
+                rollout.plannedStages = status.stages();
                 status.hosts().forEach(each -> rollout.stages.put(each.origin(), each.stage()));
-                checkSelection(rollout);
+                Violation.unless(
+                        rollout.members.containsAll(rollout.stages.keySet()), "%s selects strangers", rollout.id);
+                rollout.audience.checkSelection(status, retriedMembers(rollout));
             }
             if (status.stage() > rollout.reachedStage) {
                 checkHealthyBefore(rollout, status.stage(), "begins stage " + (status.stage() + 1));
@@ -199,30 +284,28 @@ public final class RolloutChecker implements SimulationObserver {
         });
     }
 
-    /// The node can choose the members, but not more of them than the client has requested.
-    private static void checkSelection(Model rollout) {
-        Violation.unless(rollout.members.containsAll(rollout.stages.keySet()), "%s selects strangers", rollout.id);
-        for (int k = 0; k < rollout.request.stages().size(); k++) {
-            String stage = rollout.request.stages().get(k);
-            List<Origin> added = selected(rollout, k, k + 1);
-            int total = selected(rollout, 0, k + 1).size();
-            boolean isRequested = stage.startsWith("tag:")
-                    ? added.stream().allMatch(each -> stage.equals("tag:" + each.name()))
-                    : added.isEmpty() || total <= size(stage, rollout.members.size());
-            Violation.unless(isRequested, "the stage %s of %s adds %s", stage, rollout.id, added);
-        }
+    private Set<String> retriedMembers(Model rollout) {
+        return rollouts.values().stream()
+                .filter(other -> other != rollout && other.changes.stream().anyMatch(each -> contains(rollout, each)))
+                .flatMap(other -> other.stages.keySet().stream())
+                .map(Origin::name)
+                .collect(Collectors.toSet());
     }
 
-    private static int size(String stage, int members) {
-        if (stage.endsWith("%")) {
-            return Math.ceilDiv(members * Integer.parseInt(stage.replace("%", "")), 100);
-        }
-        return stage.equals("all") ? members : Integer.parseInt(stage);
+    private static boolean contains(Model rollout, Draft change) {
+        return rollout.changes.stream()
+                .anyMatch(each -> each.key().equals(change.key()) && Arrays.equals(each.value(), change.value()));
     }
 
-    private static List<Origin> selected(Model rollout, int fromStage, int beforeStage) {
+    private List<Origin> awaited(Model rollout, int beforeStage) {
+        return selected(rollout, beforeStage).stream()
+                .filter(each -> rollout.audience.isAwaited(each) && !departed.contains(each))
+                .toList();
+    }
+
+    private static List<Origin> selected(Model rollout, int beforeStage) {
         return rollout.stages.entrySet().stream()
-                .filter(each -> each.getValue() >= fromStage && each.getValue() < beforeStage)
+                .filter(each -> each.getValue() < beforeStage)
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -230,14 +313,25 @@ public final class RolloutChecker implements SimulationObserver {
 
     private void checkHealthyBefore(Model rollout, int stage, String action) {
         rollout.showing.forEach((host, exposure) -> noteHealth(host, rollout, exposure));
-        List<Origin> others = selected(rollout, 0, stage).stream()
+        List<Origin> others = awaited(rollout, stage).stream()
                 .filter(each -> !rollout.healthy.contains(each))
                 .toList();
         Violation.unless(
-                others.size() <= rollout.tolerated && !rollout.healthy.isEmpty(),
+                others.size() <= rollout.tolerated
+                        && (!rollout.healthy.isEmpty()
+                                || awaited(rollout, Integer.MAX_VALUE).isEmpty()),
                 "%s %s before %s were healthy",
                 rollout.id,
                 action,
                 others);
+        Deployment deployment = rollout.request.deployment();
+        long needed = deployment == null
+                ? 0
+                : deployment.approvals().stream()
+                        .filter(k -> rollout.plannedStages.lastIndexOf(
+                                        rollout.request.stages().get(k))
+                                < stage)
+                        .count();
+        Violation.unless(rollout.approvals >= needed, "%s %s without an approval", rollout.id, action);
     }
 }

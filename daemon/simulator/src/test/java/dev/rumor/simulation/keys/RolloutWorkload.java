@@ -2,8 +2,10 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.invariant.RolloutChecker;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.keys.Applications.Harm;
 import dev.rumor.simulation.keys.Applications.Reaction;
@@ -12,6 +14,7 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +36,8 @@ public final class RolloutWorkload {
     private static final List<String> PLANS =
             List.of("1,all", "1,50%,all", "1,2,3,all", "tag:n2,all", "30%,tag:n1,100%", "2", "all");
 
+    private static final List<Harm> TEMPORARY_HARMS = List.of(Harm.NONE, Harm.FAILS, Harm.FAILS_LATER, Harm.CUTS_OFF);
+
     private final Simulation simulation;
     private final SplittableRandom random;
     private final List<String> keys;
@@ -49,19 +54,28 @@ public final class RolloutWorkload {
     private final int stepsPerWrite;
     private final int stepsPerCommand;
     private final boolean deletes;
+    private final boolean knowsUsers;
     private final Map<String, Long> outcomes = new TreeMap<>();
     private int rollouts;
     private int lastValue;
 
     /// Call this before the hosts start.
-    public RolloutWorkload(Simulation simulation, SplittableRandom random, int steps, int maxStepMillis) {
+    public RolloutWorkload(
+            Simulation simulation, SplittableRandom random, int steps, int maxStepMillis, boolean knowsUsers) {
         this.simulation = simulation;
         this.random = random;
         this.keys = List.of("a", "b", "c").subList(0, 1 + random.nextInt(3));
         // A map near its limit forgets deletions at once.
         int maxKeys = random.nextInt(4) == 0 ? keys.size() + 1 : 100_000;
         simulation.useKeys(new Limits(maxKeys, 1L << 30, 1 << 20));
-        this.applications = new Applications(simulation);
+        this.knowsUsers = knowsUsers;
+        this.applications = knowsUsers
+                ? new Applications(
+                        simulation,
+                        simulation.hosts().stream()
+                                .map(_ -> Program.random(random, keys))
+                                .toList())
+                : new Applications(simulation);
         this.races = new RolloutRaceCheck(simulation);
         this.convergence = new RolloutConvergence(simulation, keys);
         this.maxSoakMillis = Math.min(10_000, maxStepMillis * (1 + random.nextInt(10)));
@@ -87,6 +101,9 @@ public final class RolloutWorkload {
         if (random.nextInt(stepsPerCommand) == 0 && rollouts > 0) {
             command(randomHost(), "r" + (rollouts - random.nextInt(Math.min(2, rollouts))));
         }
+        if (knowsUsers && random.nextInt(4) == 0) {
+            approve(randomHost(), "r" + rollouts);
+        }
     }
 
     private <T> T any(List<T> choices) {
@@ -103,15 +120,36 @@ public final class RolloutWorkload {
                 : Draft.put(key, ("w" + ++lastValue).getBytes(UTF_8));
     }
 
+    private RolloutRequest request(SimulatedHost host) {
+        List<Draft> changes =
+                Stream.of(any(keys), any(keys)).distinct().map(this::change).toList();
+        List<String> stages = List.of(any(PLANS).split(","));
+        Duration soak = Duration.ofMillis(1 + random.nextInt(maxSoakMillis));
+        int tolerated = random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0;
+        if (!knowsUsers || !host.isUp() || host.disk().clusterVersion().isBefore(ClusterVersion.V0_4)) {
+            return new RolloutRequest(changes, stages, soak, tolerated, Attributes.NONE);
+        }
+        Deployment deployment = random.nextBoolean()
+                ? null
+                : new Deployment(
+                        random.nextInt(4) == 0,
+                        soak.multipliedBy(stages.size() + 2).plusSeconds(1 + random.nextInt(30)),
+                        stages.size() > 1 && random.nextInt(3) == 0 ? List.of(0) : List.of());
+        return new RolloutRequest(
+                changes,
+                stages,
+                soak,
+                tolerated,
+                Attributes.NONE,
+                applications.askUsers(changes),
+                List.of(),
+                deployment);
+    }
+
     private void start(SimulatedHost host) {
         String id = "r" + (rollouts + 1);
-        RolloutRequest request = new RolloutRequest(
-                Stream.of(any(keys), any(keys)).distinct().map(this::change).toList(),
-                List.of(any(PLANS).split(",")),
-                Duration.ofMillis(1 + random.nextInt(maxSoakMillis)),
-                random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0,
-                Attributes.NONE);
-        Harm harm = random.nextInt(3) > 0 ? Harm.NONE : any(List.of(Harm.values()));
+        RolloutRequest request = request(host);
+        Harm harm = random.nextInt(3) > 0 ? Harm.NONE : any(knowsUsers ? List.of(Harm.values()) : TEMPORARY_HARMS);
         boolean harmsAll = random.nextBoolean();
         List<Reaction> reactions = simulation.hosts().stream()
                 .map(_ -> new Reaction(
@@ -119,8 +157,18 @@ public final class RolloutWorkload {
                         Duration.ofMillis(random.nextInt(maxSoakMillis))))
                 .toList();
         if (applications.start(host, id, request, each -> reactions.get(each.number()))) {
-            races.started(host, id, request.changes());
+            races.started(host, id, RolloutChecker.realChanges(host, request));
             rollouts++;
+            if (!request.uses().isEmpty()) {
+                count(request.deployment() == null ? "with users" : "deployed");
+            }
+        }
+    }
+
+    private void approve(SimulatedHost host, String id) {
+        if (host.changeRollout(node -> node.approve(id, Attributes.NONE)) >= 0) {
+            applications.checker().approved(id);
+            count("approved");
         }
     }
 

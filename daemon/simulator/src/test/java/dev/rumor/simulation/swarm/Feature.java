@@ -43,6 +43,8 @@ enum Feature {
     UNIFORM,
     /// Values reach all hosts at once. Without this feature, all clusters have connections and run rollouts.
     UNSTAGED,
+    /// Rollouts know the users of their keys, and a second cluster runs deployments among ordinary events.
+    USERS,
     /// Services, and one host that is sick in several ways.
     SERVICES,
     /// Commits of the keys are slow, or fail.

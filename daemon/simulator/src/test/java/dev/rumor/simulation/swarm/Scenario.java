@@ -169,6 +169,16 @@ record Scenario(
                 || usesConnections && seed % 16 == 4 && hasDetector() && !hasUpgrades();
     }
 
+    /// Whether a second cluster with users of keys follows, in which only ordinary events occur.
+    boolean hasDeployments() {
+        return hasRollouts() && !without.contains(Feature.USERS);
+    }
+
+    /// Whether the rollouts among the faults know their users. In the other scenarios, all members count.
+    boolean knowsUsers() {
+        return hasDeployments() && seed % 5 % 2 == 0 && hasDetector() && !hasUpgrades();
+    }
+
     /// Whether a second cluster with services follows, in which only one host has faults.
     boolean hasServices() {
         return usesConnections
@@ -178,10 +188,10 @@ record Scenario(
                 && !without.contains(Feature.FAULTS);
     }
 
-    /// The time limits of services assume a good network, and no delay of records on purpose.
-    SimulationOptions optionsForServices() {
+    /// The time limits of services and deployments assume a good network, and no delay of records on purpose.
+    SimulationOptions optionsForSecondCluster(int size) {
         Delay delay = Delay.uniform(Duration.ZERO, Duration.ofMillis(1 + Math.floorMod(seed, 19)));
-        return SimulationOptions.of(Math.max(3, hosts), seed)
+        return SimulationOptions.of(size, seed)
                 .withDiskHistory()
                 .withNetwork(NetworkConditions.GOOD.withDelay(delay))
                 .withDisks(delay, Delay.NONE)
@@ -282,6 +292,7 @@ record Scenario(
                         + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
                         + (hasUpgrades() ? ", upgrades" : "") + (zone(hosts - 1).isEmpty() ? "" : ", zones")
                         + (isTransient(1) ? ", transient members" : "") + (hasRollouts() ? ", rollouts" : "")
+                        + (knowsUsers() ? ", users" : "")
                         + (usesKeys() && hasSmallMembers() ? ", small members" : "")
                         + (hasServices() ? ", services" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,

@@ -11,6 +11,7 @@ import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
 import dev.rumor.simulation.invariant.ReceiptChecker;
+import dev.rumor.simulation.keys.DeploymentRun;
 import dev.rumor.simulation.keys.KeyWorkload;
 import dev.rumor.simulation.keys.RolloutWorkload;
 import dev.rumor.simulation.network.NetworkConditions;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Runs a [Scenario] in four steps: it starts the cluster, broadcasts records and injects faults, repairs all
@@ -45,6 +47,7 @@ final class ScenarioRun {
     private final StatusRequests statusRequests;
     private final SplittableRandom outageRandom;
     private final Outages outages;
+    private final Map<String, Long> situations = new TreeMap<>();
 
     /// Null if the hosts use datagrams.
     private final DetectorChecker detectorChecker;
@@ -88,7 +91,8 @@ final class ScenarioRun {
         }
         SplittableRandom keyRandom = new SplittableRandom(Long.reverse(~scenario.seed()));
         this.rollouts = scenario.hasRollouts()
-                ? new RolloutWorkload(simulation, keyRandom, scenario.steps(), scenario.maxStepMillis())
+                ? new RolloutWorkload(
+                        simulation, keyRandom, scenario.steps(), scenario.maxStepMillis(), scenario.knowsUsers())
                 : null;
         this.keys = scenario.usesKeys() ? new KeyWorkload(simulation, keyRandom.split(), scenario.steps()) : null;
         this.storeFaults = keys == null && rollouts == null ? null : new StoreFaults(simulation, scenario);
@@ -130,7 +134,14 @@ final class ScenarioRun {
 
     /// @param recordsRead number of records that the readers have read
     /// @param rollouts number of rollouts by outcome
-    record Result(long events, long checks, long recordsRead, Duration simulatedTime, Map<String, Long> rollouts) {}
+    /// @param situations how often the [DeploymentRun] has checked each situation
+    record Result(
+            long events,
+            long checks,
+            long recordsRead,
+            Duration simulatedTime,
+            Map<String, Long> rollouts,
+            Map<String, Long> situations) {}
 
     /// @throws dev.rumor.simulation.invariant.Violation if an invariant is violated or the cluster does not
     /// converge
@@ -193,18 +204,37 @@ final class ScenarioRun {
         if (scenario.hasServices()) {
             runServices();
         }
+        if (scenario.hasDeployments()) {
+            runDeployments();
+        }
         return new Result(
-                simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()), outcomes);
+                simulation.events(),
+                checker.checks(),
+                recordsRead,
+                Duration.ofNanos(simulation.now()),
+                outcomes,
+                situations);
     }
 
     void runServices() {
-        Simulation second = new Simulation(scenario.optionsForServices());
+        Simulation second = secondCluster(Math.max(3, scenario.hosts()));
+        new SickHostRun(second, new SplittableRandom(Long.rotateLeft(scenario.seed(), 8))).run();
+    }
+
+    void runDeployments() {
+        SplittableRandom choices = new SplittableRandom(Long.rotateLeft(scenario.seed(), 24));
+        Simulation second = secondCluster(Math.clamp(scenario.hosts(), 6, 8));
+        new DeploymentRun(second, choices, name -> situations.merge(name, 1L, Long::sum)).run();
+    }
+
+    private Simulation secondCluster(int size) {
+        Simulation second = new Simulation(scenario.optionsForSecondCluster(size));
         if (scenario.hasSecurity()) {
             second.useSecurity();
         }
         second.hosts().forEach(host -> host.setZone(scenario.zone(host.number())));
         observers.apply(second).forEach(second::observe);
-        new SickHostRun(second, new SplittableRandom(Long.rotateLeft(scenario.seed(), 8))).run();
+        return second;
     }
 
     private void runOutagePhase() {

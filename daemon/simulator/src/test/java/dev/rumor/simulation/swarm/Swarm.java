@@ -37,6 +37,7 @@ public final class Swarm {
     private final AtomicLong recordsRead = new AtomicLong();
     private final AtomicLong simulatedNanos = new AtomicLong();
     private final Map<String, Long> rollouts = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> situations = new ConcurrentSkipListMap<>();
 
     /// @param endSeed the first seed that is not used
     /// @param without features that the scenarios do not use
@@ -79,6 +80,7 @@ public final class Swarm {
         recordsRead.addAndGet(result.recordsRead());
         simulatedNanos.addAndGet(result.simulatedTime().toNanos());
         result.rollouts().forEach((outcome, count) -> rollouts.merge(outcome, count, Long::sum));
+        result.situations().forEach((name, count) -> situations.merge(name, count, Long::sum));
     }
 
     /// Runs one seed.
@@ -125,6 +127,11 @@ public final class Swarm {
     /// The number of rollouts by outcome.
     Map<String, Long> rollouts() {
         return rollouts;
+    }
+
+    /// How often the clusters with deployments have checked each situation.
+    Map<String, Long> situations() {
+        return situations;
     }
 
     String summary() {

@@ -139,6 +139,7 @@ final class SwarmCommand {
                 swarm.summary(), first, seconds, jobs, swarm.events() / seconds);
         if (!swarm.rollouts().isEmpty()) {
             System.out.println("rollouts: " + swarm.rollouts());
+            System.out.println("deployments: " + swarm.situations());
         }
         return failures.isEmpty() ? 0 : 1;
     }

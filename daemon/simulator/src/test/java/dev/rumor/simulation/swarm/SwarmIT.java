@@ -62,6 +62,12 @@ class SwarmIT {
                 .containsKeys("failed", "aborted", "superseded", "paused", "resumed", "promoted", "undone");
         assertThat(swarm.rollouts().get("completed"))
                 .isGreaterThan(2 * swarm.rollouts().get("promoted"));
+        assertThat(swarm.rollouts()).containsKeys("with users", "deployed", "approved");
+        assertThat(swarm.situations())
+                .containsKeys("several groups", "flapping non-user", "unknown host", "maintenance host", "absent host")
+                .containsKeys("retry while down", "fix", "fix of a named service", "unchanged value", "undo")
+                .containsKeys("approval", "deadline without approval", "deadline without a read", "unused key")
+                .containsKeys("canary leaves", "restart with staged values", "non-user dies");
     }
 
     /// With `--when-full trim`, at a cluster version at which a member cannot state that it is too small.
@@ -79,7 +85,7 @@ class SwarmIT {
     }
 
     private static void assertSucceedsWithRollouts(long seed) throws InterruptedException {
-        Swarm swarm = new Swarm(seed, seed + 1, Set.of(Feature.UNSTAGED), TRACES);
+        Swarm swarm = new Swarm(seed, seed + 1, Set.of(Feature.UNSTAGED, Feature.USERS), TRACES);
 
         swarm.run(1, () -> false);
 
