@@ -9,12 +9,14 @@ export async function press(page, ...buttons) {
 }
 
 // Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use, and
-// /ready answers 503.
-export async function open(url, options, check) {
+// /ready answers 503. The options are those of a browser context, a `bearer` value, and a `refusedKey` that may get 400.
+export async function open(url, { bearer, refusedKey, ...options }, check) {
   const context = await browser.newContext(options);
   const page = await context.newPage();
+  if (bearer) await page.addInitScript(value => sessionStorage.setItem("token", value), bearer);
   const errors = [];
   const isExpected = message => message.location().url.endsWith("/ready") && /status of 503/.test(message.text())
+    || refusedKey && message.location().url.includes(encodeURIComponent(refusedKey)) && /status of 400/.test(message.text())
     || message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
   page.setDefaultTimeout(60_000);
   page.on("pageerror", error => errors.push(error.stack));

@@ -184,7 +184,7 @@ async function aHeldEnterDeletesNothingAndAStagedDeletionIsNoAbsence(page) {
   await page.goBack();
   await shows(page, "#key", "stable value still exists");
   await shows(page, "#history li", "n1");
-  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Delete", "Edit"]);
+  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Delete", "Edit", "Ask again"]);
 }
 
 // DashboardIT has written both keys on both nodes while the other node was stopped.
@@ -194,6 +194,13 @@ async function aWriteThatWasLostEarlierIsShown(page) {
   await api("PUT", "keys/race/equal", "later");
   const history = JSON.parse(await api("GET", "history?prefix=race"));
   assert.deepEqual(history.entries.filter(each => each.lost).map(each => each.value), ["loser"]);
+}
+
+// DashboardIT has read the key under this name.
+async function theNameOfAClientStaysText(page) {
+  await page.goto(`${url}#/key?name=wanted`);
+  await shows(page, "#usage tr", /n1\s*<img src=x>‹U\+001B›\[2J‹U\+202E›app\s*has read this key/);
+  assert.equal(await page.locator("img").count(), 0);
 }
 
 async function rollOut(page, value) {
@@ -264,6 +271,7 @@ await open(url, { viewport: { width: 1100, height: 800 } }, async page => {
   await aRolloutIsShownAbortedAndPromoted(page);
   await aFailingCheckEndsARollout(page);
   await aWriteThatWasLostEarlierIsShown(page);
+  await theNameOfAClientStaysText(page);
   await oddKeysCanBeToldApartAndEdited(page);
   await aDiffShowsTheChangeInALongLine(page);
   await aHeldEnterDeletesNothingAndAStagedDeletionIsNoAbsence(page);
@@ -272,7 +280,7 @@ await open(url, { viewport: { width: 1100, height: 800 } }, async page => {
 await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, height: 740 } }, async page => {
   await shows(page, "header", "read-only");
   await shows(page, "#history li", "n1");
-  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values"]);
+  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Ask again"]);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
 });
 

@@ -78,6 +78,8 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#key-count", "100 keys on page 3");
   await page.locator("#keys td a").first().click();
   await shows(page, "#key", "Size");
+  await shows(page, "#usage tr", /n5\s*unknown the member is absent/);
+  await page.screenshot({ path: `${screenshots}/usage-unknown.png` });
   await page.goBack();
   await shows(page, "#key-count", "100 keys on page 3");
   await page.fill("#prefix", "flags/");
@@ -86,6 +88,7 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await press(page, "Show values");
   await shows(page, "#keys .text", "<i>on</i>");
   await shows(page, "#keys .hosts", "4 of 5 hosts, not n5");
+  await shows(page, "#keys .usage", "unknown on 1 host");
   const { id } = await (await page.request.put(`${url}v1/keys/flags/b`, { data: "changed" })).json();
   await shows(page, "#keys .text", "changed");
 

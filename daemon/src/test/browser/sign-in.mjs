@@ -38,7 +38,7 @@ await page.goto(`${url}#/key?name=hosts/web-1`);
 await shows("#key", "lacks the right 'get'");
 await page.goto(`${url}#/key?name=flags/a`);
 await shows("#history li", "n1");
-assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values"]);
+assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Ask again"]);
 await page.goto(`${url}#/key?name=flags/b`);
 await press(page, "Edit");
 await page.fill("textarea", "on");

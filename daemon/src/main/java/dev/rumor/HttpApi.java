@@ -12,6 +12,7 @@ import dev.rumor.http.HttpServer;
 import dev.rumor.http.Route;
 import dev.rumor.http.api.DefinitionReader;
 import dev.rumor.http.api.HttpSettings;
+import dev.rumor.http.api.PlanReader;
 import dev.rumor.http.api.Routes;
 import dev.rumor.monitor.DaemonMetrics;
 import dev.rumor.monitor.SpreadTracker;
@@ -103,9 +104,10 @@ final class HttpApi implements AutoCloseable {
         DefinitionReader reader = new DefinitionReader(
                 body -> DefinitionJson.service(JsonFields.parse(body)),
                 body -> DefinitionJson.check(JsonFields.parse(body)));
+        PlanReader plans = new PlanReader(RolloutPlanJson::rollout, RolloutPlanJson::deployment);
         List<Route> routes = new ArrayList<>(Routes.of(node, options, metrics, spreads, server.loop()));
         routes.addAll(Routes.ofServices(node, options, metrics, reader, address()));
-        routes.addAll(Routes.ofRollouts(node, options, metrics, RolloutPlanJson::parse));
+        routes.addAll(Routes.ofRollouts(node, options, metrics, plans));
         // Peers refuse a long detail. The member's own address replaces the wildcard.
         boolean fits = (Details.HTTP + "=" + address()).length() <= Details.MAX_PAIR_CHARACTERS;
         rumor.host()

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RolloutPlan;
@@ -12,11 +14,15 @@ import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.JsonFields;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/// Reads the body of `POST /v1/rollouts`.
+/// Reads the bodies of `POST /v1/rollouts` and `POST /v1/deployments`.
 @NullMarked
 final class RolloutPlanJson {
 
@@ -31,16 +37,50 @@ final class RolloutPlanJson {
     private RolloutPlanJson() {}
 
     /// @throws IllegalArgumentException with a sentence for the user
-    static RolloutPlan parse(byte[] body) {
+    static DeployPlan rollout(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
+        DeployPlan plan = commonFields(json);
+        json.refuseOthers("the fields are changes, stages, soak, tolerate, services and message");
+        return plan;
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    static DeployPlan deployment(byte[] body) {
+        JsonFields json = JsonFields.parse(JSON, body);
+        // The flags come first, because a change refuses the fields that were not read.
+        Map<String, KeyAttributes> flags = new HashMap<>();
+        for (JsonFields change : json.objects("changes")) {
+            if (change.has("flags")) {
+                flags.put(change.text("key"), KeyAttributes.NONE.withFlags(change.unsigned("flags")));
+            }
+        }
+        DeployPlan plan = commonFields(json)
+                .attributes(flags)
+                .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
+                .allowUntested(json.flag("allow_untested"))
+                .approveAfter(json.integers("approve_after"));
+        json.refuseOthers(
+                "the fields are changes, stages, soak, tolerate, services, message, prune, deadline,"
+                        + " allow_untested and approve_after",
+                "prune");
+        return json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan;
+    }
+
+    private static DeployPlan.Prune prune(JsonFields json) {
+        DeployPlan.Prune prune =
+                new DeployPlan.Prune(unicode(json, "prefix"), json.flag("force"), Set.copyOf(json.texts("keep")));
+        json.refuseOthers("the fields of 'prune' are prefix, force and keep");
+        return prune;
+    }
+
+    private static DeployPlan commonFields(JsonFields json) {
         RolloutPlan plan = new RolloutPlan(
                 json.objects("changes").stream().map(RolloutPlanJson::change).toList(),
                 RolloutStage.parseList(json.has("stages") ? json.text("stages") : RolloutPlan.DEFAULT_STAGES),
                 json.has("soak") ? Quantity.parseTimeout(json.text("soak")) : RolloutPlan.DEFAULT_SOAK,
                 json.integer("tolerate"),
                 unicode(json, "message"));
-        json.refuseOthers("the fields are changes, stages, soak, tolerate and message");
-        return plan;
+        return DeployPlan.of(plan).services(json.texts("services"));
     }
 
     private static KeyChange change(JsonFields json) {
@@ -50,7 +90,8 @@ final class RolloutPlanJson {
         boolean isDeleted = json.flag("deleted");
         boolean ifAbsent = json.flag("if_absent");
         String expected = json.text("if_match");
-        json.refuseOthers("the fields of a change are key, value, value_base64, deleted, if_match and if_absent");
+        json.refuseOthers("the fields of a change are key, value, value_base64, deleted, if_match and if_absent,"
+                + " and in a deployment also flags");
         if (Collections.frequency(List.of(json.has("value"), json.has("value_base64"), isDeleted), true) != 1) {
             throw new IllegalArgumentException("a change needs exactly one of 'value', 'value_base64' and 'deleted'");
         }

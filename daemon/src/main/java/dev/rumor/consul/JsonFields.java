@@ -180,7 +180,15 @@ public final class JsonFields {
         throw invalid(name, "must be an integer of at most 32 bits");
     }
 
-    long unsigned(String name) {
+    public List<Integer> integers(String name) {
+        List<BigInteger> numbers = asList(BigInteger.class, take(name, List.of()), name, "an array of integers");
+        if (numbers.stream().anyMatch(each -> each.bitLength() >= Integer.SIZE)) {
+            throw invalid(name, "must contain integers of at most 32 bits");
+        }
+        return numbers.stream().map(BigInteger::intValue).toList();
+    }
+
+    public long unsigned(String name) {
         if (take(name, BigInteger.ZERO) instanceof BigInteger number
                 && number.signum() >= 0
                 && number.bitLength() <= Long.SIZE) {

@@ -5,7 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.DaemonNode;
 import dev.rumor.ProgramSettings;
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyUsage;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
@@ -13,6 +20,7 @@ import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +96,72 @@ class DashboardIT {
         await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
         Files.createDirectories(SCREENSHOTS);
         DaemonNode unready = start("n3", Map.of("seeds", seed, "http", "127.0.0.1:0", "cluster", "other"));
+        ClientIdentity identity = ClientIdentity.named("<img src=x>\u001b[2J\u202eapp");
+        try (RumorClient client =
+                RumorClient.connect(server.rumor().address(), ConnectOptions.of(TestTimeout.LIMIT), identity)) {
+            client.get("wanted");
+        }
         browser.check("operate.mjs", url(server), SCREENSHOTS, url(readOnly), url(unready));
+    }
+
+    @Test
+    void usageRefusedValuesAndDeploymentsAreShown() throws Exception {
+        Browser browser = Browser.required();
+        Token deployer = Token.generate("ci", Token.Trust.ofKeys(List.of()));
+        String secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate())
+                .toString();
+        Path access = Files.writeString(directory.resolve("access"), "ci deploy web/\nci token " + deployer.id());
+        DaemonNode server =
+                start("n1", Map.of("http", "127.0.0.1:0", "secret-file", secret, "access-file", access.toString()));
+        Rumor first = server.rumor();
+        Rumor second = start("n2", Map.of("seeds", first.address().toString(), "secret-file", secret))
+                .rumor();
+        await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
+        first.write(List.of(KeyChange.set("web/rate", "broken".getBytes(UTF_8))), Wait.local())
+                .join();
+        try (KeyWatch _ = startWatcher(first);
+                KeyWatch _ = startWatcher(second)) {
+            await().until(() -> failedCommands(first) == 2);
+            Files.createDirectories(SCREENSHOTS);
+            browser.check("deploy.mjs", url(server), SCREENSHOTS, admin(first).bearer(), deployer.bearer());
+        }
+    }
+
+    private static Token admin(Rumor node) {
+        return node.host().security().orElseThrow().localToken();
+    }
+
+    private static KeyWatch startWatcher(Rumor node) {
+        ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.local(List.of(admin(node))));
+        KeyWatch watch = KeyWatch.openGate("web/", "<u>reload</u>", List.of(node.address()), options, line -> {});
+        Thread.ofPlatform().daemon().start(() -> applyChanges(watch));
+        return watch;
+    }
+
+    private static void applyChanges(KeyWatch watch) {
+        boolean isBroken = false;
+        while (watch.hasNext()) {
+            switch (watch.next()) {
+                case KeyEvent.Changed changed ->
+                    isBroken = changed.value().text().orElse("").equals("broken");
+                case KeyEvent.Live(String cursor) -> {
+                    if (isBroken) {
+                        watch.reportFailure(cursor, "exit code 1", "<img src=x>\r\n\u001b[31minvalid\u202e rate");
+                    } else {
+                        watch.reportSuccess(cursor);
+                    }
+                }
+                default -> {}
+            }
+        }
+    }
+
+    private static long failedCommands(Rumor node) {
+        return node.usage("web/rate", false).join().hosts().stream()
+                .flatMap(host -> host.clients().stream())
+                .flatMap(client -> client.command().stream())
+                .filter(command -> command.state() == KeyUsage.CommandState.FAILED)
+                .count();
     }
 
     @Test

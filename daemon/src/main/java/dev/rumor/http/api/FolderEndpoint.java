@@ -33,7 +33,7 @@ record FolderEndpoint(Sessions sessions) {
         });
         // The view visits the keys that the client may not get, which can take too long for the event loop.
         return ApiResponse.after(
-                KeyEndpoint.reading(request, sessions.of(request)).view(),
+                KeyEndpoint.reading(request, sessions.of(request).inspecting()).view(),
                 view -> Worker.RESPONSES.respond(() -> ApiResponse.json(page(view, prefix, from, limit, preview))));
     }
 

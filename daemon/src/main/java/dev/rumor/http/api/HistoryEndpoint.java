@@ -64,7 +64,7 @@ final class HistoryEndpoint {
         String after = request.parameter("after").orElse("");
         // The request must not occupy the limit while it waits for a write.
         return ApiResponse.after(
-                sessions.of(request).get(key, after), current -> read(request, HistoryQuery.ofKey(key)));
+                sessions.of(request).inspecting().get(key, after), current -> read(request, HistoryQuery.ofKey(key)));
     }
 
     private ApiResponse readPrefix(ApiRequest request) {
@@ -142,7 +142,7 @@ final class HistoryEndpoint {
                 result -> written(result.acknowledgement().reached(), JsonFormat.purged(result, !wait.isLocal())));
     }
 
-    private static ApiResponse written(boolean isReached, JsonObject body) {
+    static ApiResponse written(boolean isReached, JsonObject body) {
         return ApiResponse.of(isReached ? 200 : 202, ApiResponse.JSON, Map.of(), body + "\n");
     }
 }

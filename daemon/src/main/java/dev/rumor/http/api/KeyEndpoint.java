@@ -64,7 +64,7 @@ final class KeyEndpoint {
     ApiResponse get(ApiRequest request, String after) {
         String key = key(request);
         boolean wantsHistory = flag(request, "history");
-        Session session = reading(request, sessions.of(request));
+        Session session = reading(request, wantsHistory ? sessions.of(request).inspecting() : sessions.of(request));
         // A request for the history also waits here, so that it does not occupy the limit while it waits.
         return ApiResponse.after(session.getAttributed(key, after), value -> {
             if (wantsHistory) {

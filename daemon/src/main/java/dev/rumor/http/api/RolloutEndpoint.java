@@ -3,8 +3,9 @@ package dev.rumor.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.Rollouts;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
@@ -12,6 +13,7 @@ import dev.rumor.client.text.RolloutJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.Worker;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -19,23 +21,43 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Starts, shows and controls staged rollouts.
+/// Starts, shows and controls rollouts and deployments.
 @NullMarked
-record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, boolean isReadOnly) {
+record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly) {
 
     private static final int HOST_BYTES = 64;
 
     ApiResponse start(ApiRequest request) {
         Rollouts rollouts = writable(request);
-        RolloutPlan plan = RegistrationEndpoint.valid(reader, request.body());
-        return ApiResponse.after(rollouts.start(plan, author(request)), status -> {
-            Map<String, String> headers = Map.of("location", "/v1/rollouts/" + status.id());
-            return ApiResponse.of(201, ApiResponse.JSON, headers, RolloutJson.status(status) + "\n");
-        });
+        DeployPlan plan = RegistrationEndpoint.valid(reader.rollout(), request.body());
+        return ApiResponse.after(
+                rollouts.start(plan.rollout(), plan.services(), author(request)),
+                report -> created(report, RolloutJson.status(report)));
+    }
+
+    ApiResponse deploy(ApiRequest request) {
+        boolean isDryRun = KeyEndpoint.flag(request, "dry_run");
+        Rollouts rollouts = isDryRun ? sessions.of(request).rollouts() : writable(request);
+        // A plan can have several megabytes.
+        return ApiResponse.after(
+                Worker.RESPONSES.run(() -> RegistrationEndpoint.valid(reader.deployment(), request.body())),
+                plan -> ApiResponse.after(
+                        isDryRun ? rollouts.plan(plan, author(request)) : rollouts.deploy(plan, author(request)),
+                        result -> Worker.RESPONSES.respond(() -> deployed(result))));
+    }
+
+    private static ApiResponse deployed(DeployResult result) {
+        JsonObject json = RolloutJson.result(result);
+        return result.isDryRun() || result.rollout().isEmpty()
+                ? ApiResponse.json(json)
+                : created(result.rollout().get(), json);
+    }
+
+    private static ApiResponse created(RolloutReport report, JsonObject json) {
+        return ApiResponse.of(201, ApiResponse.JSON, Map.of("location", "/v1/rollouts/" + report.id()), json + "\n");
     }
 
     ApiResponse list(ApiRequest request) {
@@ -54,30 +76,32 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
                 request.parameter("wait").map(text -> RegistrationEndpoint.valid(Quantity::parseTimeout, text));
         Supplier<ApiResponse> answer = () -> ApiResponse.after(
                 rollouts.status(id(request)),
-                status -> ApiResponse.encoding(size(status), () -> tagged(request, status, hasValues)));
+                report -> ApiResponse.encoding(size(report), () -> tagged(request, report, hasValues)));
         if (wait.isEmpty()) {
             return answer.get();
         }
         CompletableFuture<RolloutReport> end = rollouts.awaitEnd(id(request));
-        CompletableFuture<Boolean> waited = end.thenApply(status -> true)
+        CompletableFuture<Boolean> waited = end.thenApply(report -> true)
                 .completeOnTimeout(false, wait.get().toNanos(), TimeUnit.NANOSECONDS);
         waited.whenComplete((result, failure) -> end.cancel(false));
         return ApiResponse.longPoll(waited, hasEnded -> answer.get());
     }
 
-    private static ApiResponse tagged(ApiRequest request, RolloutReport status, boolean hasValues) {
-        JsonObject json = hasValues ? RolloutJson.withValues(status) : RolloutJson.status(status);
-        byte[] body = (json + "\n").getBytes(UTF_8);
-        String tag = UUID.nameUUIDFromBytes(body).toString();
+    private static ApiResponse tagged(ApiRequest request, RolloutReport report, boolean hasValues) {
+        JsonObject json = hasValues ? RolloutJson.withValues(report) : RolloutJson.status(report);
+        String body = json + "\n";
+        // The passing of time is no change of the rollout.
+        String state = body.replaceFirst("\"remaining_ms\":[0-9]+", "");
+        String tag = UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).toString();
         boolean isKnown = request.listHeader("if-none-match")
                 .filter(tags -> tags.contains(tag) || tags.equals("*"))
                 .isPresent();
-        return new ApiResponse.Full(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
+        return ApiResponse.of(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
     }
 
-    private static long size(RolloutReport status) {
-        return (long) HOST_BYTES * status.status().hosts().size()
-                + status.status().changes().stream()
+    private static long size(RolloutReport report) {
+        return (long) HOST_BYTES * report.status().hosts().size()
+                + report.status().changes().stream()
                         .mapToLong(each -> each.key().length() + (each.value() == null ? 0 : each.value().length))
                         .sum();
     }
@@ -99,8 +123,16 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
         return changed(writable(request).promote(id(request), author(request)));
     }
 
+    ApiResponse approve(ApiRequest request) {
+        return changed(writable(request).approve(id(request), author(request)));
+    }
+
+    ApiResponse undo(ApiRequest request) {
+        return changed(writable(request).undo(id(request), KeyEndpoint.note(request)));
+    }
+
     private static ApiResponse changed(CompletableFuture<RolloutReport> result) {
-        return ApiResponse.after(result, status -> ApiResponse.json(RolloutJson.status(status)));
+        return ApiResponse.after(result, report -> ApiResponse.json(RolloutJson.status(report)));
     }
 
     private Rollouts writable(ApiRequest request) {

@@ -2,12 +2,10 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
-import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RumorClient;
 import dev.rumor.http.Route;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// All routes of the HTTP interface. `openapi.yaml` describes them for clients.
@@ -16,6 +14,9 @@ public final class Routes {
     /// A version has at most 18 digits.
     private static final int MAX_VERSION_BYTES = 32;
 
+    /// The plan of a deployment also contains the unchanged values, so it can be far larger than a record.
+    private static final int DEPLOYMENT_BYTES = 4 << 20;
+
     private Routes() {}
 
     /// @param isReadOnly see [HttpSettings#READ_ONLY]
@@ -23,9 +24,8 @@ public final class Routes {
     /// @param isJoining whether the node must catch up with another node before it is ready
     public record Options(boolean isReadOnly, boolean hasOpenMetrics, boolean isJoining) {}
 
-    /// @param reader parses the JSON of a plan, or throws an [IllegalArgumentException] for the user
-    public static List<Route> ofRollouts(
-            NodeApi node, Options options, Metrics daemonMetrics, Function<byte[], RolloutPlan> reader) {
+    /// The routes for rollouts and deployments.
+    public static List<Route> ofRollouts(NodeApi node, Options options, Metrics daemonMetrics, PlanReader reader) {
         RolloutEndpoint rollouts = new RolloutEndpoint(new Sessions(node, daemonMetrics), reader, options.isReadOnly());
         // Base64 and the escapes of JSON make a value larger.
         int maxBody = Math.min(2 * node.maxPayload() + (64 << 10), RumorClient.MAX_PAYLOAD_BYTES);
@@ -35,7 +35,16 @@ public final class Routes {
                 Route.get("/v1/rollouts/*", rollouts::status, "values", "wait"),
                 Route.write("POST", "/v1/rollouts/*/abort", 0, rollouts::abort, "author"),
                 Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author", "tolerate"),
-                Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author"));
+                Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author"),
+                Route.write("POST", "/v1/rollouts/*/approve", 0, rollouts::approve, "author"),
+                Route.write("POST", "/v1/rollouts/*/undo", 0, rollouts::undo, "author", "message"),
+                Route.write(
+                        "POST",
+                        "/v1/deployments",
+                        Math.max(maxBody, DEPLOYMENT_BYTES),
+                        rollouts::deploy,
+                        "author",
+                        "dry_run"));
     }
 
     /// The routes for services and their discovery.
@@ -83,6 +92,8 @@ public final class Routes {
         StaticPages pages = new StaticPages();
         String[] setParameters = {"ttl", "flags", "while_up", "wait", "within", "message", "author"};
         List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
+        List<Route> usage = new UsageEndpoint(sessions).routes();
+        List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
@@ -112,7 +123,7 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.of(others, history, CursorRoutes.of(records, keyList, keys))
+        return Stream.of(others, history, usage, schemas, CursorRoutes.of(records, keyList, keys))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -27,6 +27,7 @@ tags:
   - name: keys
   - name: services
   - name: rollouts
+  - name: schemas
   - name: cluster
   - name: health
 security:
@@ -93,6 +94,7 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/keyPrefix" }
         - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/suffixes" }
         - name: Last-Event-ID
           in: header
@@ -124,6 +126,7 @@ paths:
             A cursor, or the id of a write. The node first waits until it has all changes up to there, at most 5 seconds.
           schema: { type: string }
         - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/latestWrites" }
         - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
@@ -571,6 +574,7 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/keyPrefix" }
         - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/suffixes" }
       requestBody: { $ref: "#/components/requestBodies/Cursor" }
       responses:
@@ -594,6 +598,7 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/key" }
         - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/latestWrites" }
       requestBody: { $ref: "#/components/requestBodies/Cursor" }
       responses:
@@ -1067,7 +1072,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Rollout" }
         "304":
-          description: The header `If-None-Match` contains the `ETag` of the current state.
+          description: The header `If-None-Match` contains the `ETag` of the current state, which ignores `remaining_ms`.
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -1127,6 +1132,187 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}/approve:
+    post:
+      operationId: approveRollout
+      tags: [rollouts]
+      summary: Let a deployment continue that waits for an approval.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - { $ref: "#/components/parameters/author" }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}/undo:
+    post:
+      operationId: undoRollout
+      tags: [rollouts]
+      summary: Restore the values that a completed rollout has replaced, on all members at once.
+      description: Fails with 412 if one of the keys has changed since.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/deployments:
+    post:
+      operationId: deploy
+      tags: [rollouts]
+      summary: Roll out the values that differ, first to the members that use them.
+      description: |
+        Needs the right `deploy`, or `set` and `get`. Only `set` allows `allow_untested`, `tolerate`, and weaker stages or
+        soak times than the defaults. To wait for the result, read the rollout with `wait`, and check `succeeded`.
+      parameters:
+        - { $ref: "#/components/parameters/dryRun" }
+        - { $ref: "#/components/parameters/author" }
+      requestBody:
+        description: At most 4 MiB, or as much as the plan of a rollout if that is more.
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/DeployPlan" }
+      responses:
+        "200":
+          description: Nothing was written, because no value differs or this is a dry run.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Deployment" }
+        "201":
+          description: The rollout has started. The header `Location` contains its path.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Deployment" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/usage:
+    get:
+      operationId: prefixUsage
+      tags: [keys]
+      summary: Ask all members which of their clients use keys with a prefix.
+      parameters:
+        - { $ref: "#/components/parameters/keyPrefix" }
+      responses:
+        "200": { $ref: "#/components/responses/Usage" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/usage/{key}:
+    get:
+      operationId: usage
+      tags: [keys]
+      summary: Ask all members which of their clients use a key, which need not exist.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+      responses:
+        "200": { $ref: "#/components/responses/Usage" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/schemas:
+    get:
+      operationId: schemas
+      tags: [schemas]
+      summary: List the rules for values.
+      responses:
+        "200":
+          description: The rules that can concern keys which the client may get, sorted by pattern.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SchemaRules" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/schemas/{pattern}:
+    put:
+      operationId: setSchema
+      tags: [schemas]
+      summary: Add or replace a rule, and list the existing values that break it.
+      description: |
+        Needs the right `admin`. A write that breaks a rule fails with status 400, and names the key, the place and the rule.
+      parameters:
+        - { $ref: "#/components/parameters/pattern" }
+        - name: format
+          in: query
+          description: Only `json-schema` has a body. The other formats check the syntax.
+          schema: { enum: [json, yaml, toml, number, json-schema], default: json-schema }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+        - { $ref: "#/components/parameters/wait" }
+        - { $ref: "#/components/parameters/within" }
+      requestBody:
+        description: A JSON Schema in JSON or YAML, of at most 256 KiB and without remote references.
+        content:
+          "*/*": {}
+      responses:
+        "200":
+          description: The rule is stored, even if existing values break it.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SchemaReport" }
+        "202":
+          description: This node has stored the change, but not all requested members have stored it in time.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SchemaReport" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: deleteSchema
+      tags: [schemas]
+      summary: Delete the rule with exactly this pattern. Needs the right `admin`.
+      parameters:
+        - { $ref: "#/components/parameters/pattern" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+        - { $ref: "#/components/parameters/wait" }
+        - { $ref: "#/components/parameters/within" }
+      responses:
+        "200":
+          description: The rule is deleted.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
+        "202":
+          description: This node has stored the change, but not all requested members have stored it in time.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/watch:
@@ -1415,6 +1601,20 @@ components:
       description: Return stable values, even if a rollout has staged others on this node.
       allowEmptyValue: true
       schema: { type: boolean, default: false }
+    inspect:
+      name: Rumor-Inspect
+      in: header
+      description: |
+        A read makes the client a user of the keys, under the name of its token or certificate, or else its `User-Agent`.
+        Rollouts test new values on the hosts of users. With `true`, the read does not count. Reads with `stable`, of the
+        history and of folders never count.
+      schema: { type: boolean, default: false }
+    pattern:
+      name: pattern
+      in: path
+      required: true
+      description: A key, or a prefix that ends with `/`. A `*` matches any characters, including `/`.
+      schema: { type: string }
     healthy:
       name: healthy
       in: query
@@ -1535,6 +1735,11 @@ components:
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Rollout" }
+    Usage:
+      description: The answers of the members. A silent member delays the response by a few seconds.
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/Usage" }
     Stored:
       description: This node has stored the change.
       content:
@@ -2037,6 +2242,7 @@ components:
         deleted: { const: true }
         if_match: { type: string, description: Start only if the stable value has this id. }
         if_absent: { type: boolean, description: Start only if the key does not exist. }
+        flags: { type: integer, minimum: 0, description: Consul's flags. Only the plan of a deployment can have them. }
       oneOf:
         - required: [value]
         - required: [value_base64]
@@ -2057,11 +2263,62 @@ components:
         soak: { type: string, default: 1m, description: For how long the gates of each member must hold. }
         tolerate: { type: integer, default: 0, description: How many members may stay silent without a pause. }
         message: { type: string }
+        services:
+          description: The members with these services are the users of the keys, and their checks are the gates.
+          type: array
+          items: { type: string }
+      additionalProperties: false
+    DeployPlan:
+      type: object
+      required: [changes]
+      properties:
+        changes:
+          description: The wanted values, including unchanged ones.
+          type: array
+          items: { $ref: "#/components/schemas/RolloutChange" }
+        stages: { $ref: "#/components/schemas/RolloutPlan/properties/stages" }
+        soak: { $ref: "#/components/schemas/RolloutPlan/properties/soak" }
+        tolerate: { $ref: "#/components/schemas/RolloutPlan/properties/tolerate" }
+        services: { $ref: "#/components/schemas/RolloutPlan/properties/services" }
+        message: { type: string }
+        prune:
+          description: Delete the keys with a prefix that `changes` lacks, except those with a lifetime.
+          type: object
+          required: [prefix]
+          properties:
+            prefix: { type: string, minLength: 1 }
+            force: { type: boolean, default: false, description: Allow deleting or emptying more than half of the keys. }
+            keep: { type: array, items: { type: string }, description: Further keys that remain. }
+          additionalProperties: false
+        deadline:
+          description: The node aborts the deployment after this time. The default is 30 minutes plus the soak times.
+          type: string
+        allow_untested: { type: boolean, default: false, description: Let keys with users change without a test. }
+        approve_after:
+          description: The stages after which the deployment waits for an approval.
+          type: array
+          items: { type: integer, minimum: 1 }
+      additionalProperties: false
+    Deployment:
+      type: object
+      required: [dry_run, changed, unchanged, previous]
+      properties:
+        dry_run: { type: boolean }
+        changed: { $ref: "#/components/schemas/Count" }
+        unchanged: { $ref: "#/components/schemas/Count" }
+        previous:
+          description: The stable values that the deployment replaces or deletes.
+          type: array
+          items: { $ref: "#/components/schemas/KeyValue" }
+        rollout:
+          description: Missing if no value differs. After a dry run, it shows the chosen hosts, and no node knows its id.
+          $ref: "#/components/schemas/Rollout"
       additionalProperties: false
     Rollout:
       type: object
       required: [id, state, reason, author, author_verified, message, advancing_member, started, keys, hidden_keys,
-        soak_ms, tolerate, has_gates, stage, stages]
+        soak_ms, tolerate, has_gates, stage, stages, succeeded, coverage, untested_keys, services, waiting_for,
+        awaits_approval, remaining_ms, deployment]
       properties:
         id: { type: string }
         state:
@@ -2089,21 +2346,127 @@ components:
             properties:
               selector: { type: string }
             additionalProperties: { type: integer }
+        succeeded:
+          description: Whether the rollout has completed. A deployment also needs `allow_untested`, or no untested key.
+          type: boolean
+        coverage:
+          type: array
+          items:
+            type: object
+            required: [key, state]
+            properties:
+              key: { type: string }
+              state:
+                description: |
+                  `tested`: a program has received the value, and a gate has passed afterwards. `untested`: the key has
+                  users, but no test. `unknown`: no user is known, but some members could not say whether they use it.
+                enum: [tested, untested, unused, unknown, unchanged]
+            additionalProperties: false
+        untested_keys: { type: integer, description: Includes hidden keys. }
+        services: { type: array, items: { type: string } }
+        waiting_for: { type: string, description: Completes the words "waiting for". Empty after the end. }
+        awaits_approval: { type: boolean, description: Whether the rollout is paused until a client approves the stage. }
+        remaining_ms: { type: integer, description: The soak time that the current and the later stages still need. }
+        deployment: { type: boolean, description: "Only a deployment has `deadline`, `allow_untested` and `approve_after`." }
+        deadline: { $ref: "#/components/schemas/Time" }
+        allow_untested: { type: boolean }
+        approve_after: { type: array, items: { type: integer, minimum: 1 } }
         hosts:
           type: array
           items:
             type: object
-            required: [name, stage, state, reason]
+            required: [name, stage, state, reason, role]
             properties:
               name: { type: string }
               stage: { type: integer, minimum: 1 }
               state: { enum: [waiting, soaking, healthy, failed, silent] }
+              role:
+                description: |
+                  `member`: a stage names the host by tag, or no user is known. `unknown`: it could not say whether it uses
+                  the keys, and goes last. The rollout needs only the reports of `user` and `member`.
+                enum: [user, member, unknown, absent, maintenance, left]
               reason: { type: string }
             additionalProperties: false
         changes:
-          description: Only with the parameter `values`.
+          description: Only with the parameter `values`, and in the response to a deployment.
           type: array
           items: { $ref: "#/components/schemas/RolloutChange" }
+      additionalProperties: false
+    Usage:
+      type: object
+      required: [key, prefix, complete, hosts]
+      properties:
+        key: { type: string }
+        prefix: { type: boolean, description: Whether `key` is a prefix. }
+        complete: { type: boolean, description: Whether there can be no other clients than the listed ones. }
+        hosts:
+          type: array
+          items:
+            type: object
+            required: [name, state, reason, truncated, clients]
+            properties:
+              name: { type: string }
+              state: { enum: [complete, incomplete, silent, absent, too_old] }
+              reason: { type: string, description: Why clients can be missing. }
+              truncated: { type: boolean, description: Whether the member has more clients than fit into its answer. }
+              clients: { type: array, items: { $ref: "#/components/schemas/UsageClient" } }
+            additionalProperties: false
+      additionalProperties: false
+    UsageClient:
+      description: One use of a key or a prefix. The texts come from other programs, and can contain any character.
+      type: object
+      required: [name, key, prefix, kind, last_read, write, received]
+      properties:
+        name: { type: string }
+        key: { type: string, description: The key or prefix that the client reads. }
+        prefix: { type: boolean }
+        kind: { enum: [read, poll, watch, command] }
+        last_read: { $ref: "#/components/schemas/Time" }
+        write: { type: string, description: The id of the newest received write. Empty if there is none or it is unknown. }
+        received:
+          description: Compares the values of the client with those that its member shows now.
+          enum: [current, staged, outdated, unknown]
+        command:
+          type: object
+          required: [program, state, reason, output, output_hidden]
+          properties:
+            program: { type: string }
+            state: { enum: [applied, pending, failed] }
+            reason: { type: string }
+            output: { type: string, description: The last lines of a failed command. }
+            output_hidden: { type: boolean, description: Whether there is output that the asking client may not see. }
+          additionalProperties: false
+      additionalProperties: false
+    SchemaRules:
+      type: array
+      items:
+        type: object
+        required: [pattern, format]
+        properties:
+          pattern: { type: string }
+          format: { type: string }
+          json_schema: { type: string, description: The text of the schema. }
+        additionalProperties: false
+    SchemaReport:
+      type: object
+      required: [id, checked, unchecked, invalid, violations]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        reached: { $ref: "#/components/schemas/Acknowledged/properties/reached" }
+        missing: { $ref: "#/components/schemas/Acknowledged/properties/missing" }
+        checked: { $ref: "#/components/schemas/Count" }
+        unchecked: { type: integer, description: The matching values that were not checked within the time limit. }
+        invalid: { type: integer, description: The checked values that break the rule. }
+        violations:
+          description: The first invalid values, sorted by key.
+          type: array
+          items:
+            type: object
+            required: [key, problem]
+            properties:
+              key: { type: string }
+              problem: { type: string }
+            additionalProperties: false
       additionalProperties: false
     MemberState:
       description: A new member is `joining` until it has received the existing records.

@@ -112,6 +112,20 @@ class HttpRolloutsIT {
     }
 
     @Test
+    void theETagOfARolloutIgnoresTheRemainingTime() {
+        String path = "/v1/rollouts/" + start("{'changes':[{'key':'slow','value':'1'}],'soak':'1h'}");
+        HttpResponse<String> first =
+                await().until(() -> http.get(node, path), each -> each.body().contains("\"soaking\":1"));
+        await().until(
+                        () -> http.get(node, path),
+                        later -> !later.body().equals(first.body())
+                                && later.headers()
+                                        .firstValue("etag")
+                                        .equals(first.headers().firstValue("etag")));
+        http.send(node, "POST", path + "/abort", "");
+    }
+
+    @Test
     void aRequestCanWaitForTheEnd() {
         String id = start("{'changes':[{'key':'b','value_base64':'b24=','if_absent':true}],'soak':'1s'}");
 
@@ -128,6 +142,7 @@ class HttpRolloutsIT {
             {'changes':[{'key':'c','value':'','ttl':'1s'}]}      | 'ttl' is not supported
             {'stage':'1'}                                        | 'stage' is not supported
             {'stages':'1,many'}                                  | 'many' is not a stage
+            {'approve_after':[1]}                                | 'approve_after' is not supported
             {'soak':'2'}                                         | not a duration
             {'soak':'1h','soak':'1s'}                            | invalid JSON
             """)
@@ -138,7 +153,7 @@ class HttpRolloutsIT {
     @Test
     void aReadOnlyNodeRefusesAllChanges() throws IOException {
         Rumor readOnly = nodes.start("n2", Map.of("http-read-only", "true"));
-        for (String path : List.of("", "/x/abort", "/x/resume", "/x/promote")) {
+        for (String path : List.of("", "/x/abort", "/x/resume", "/x/promote", "/x/approve", "/x/undo")) {
             assertThat(http.send(readOnly, "POST", "/v1/rollouts" + path, "").body())
                     .contains("\"status\":403", "--http-read-only");
         }

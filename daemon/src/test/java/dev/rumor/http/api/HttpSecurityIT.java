@@ -175,6 +175,28 @@ class HttpSecurityIT {
     }
 
     @Test
+    void theRightToDeployAllowsNoOtherChangeAndTheTokenNamesTheUser() throws Exception {
+        start("deploy billing/", false);
+        String plan = "{\"changes\":[{\"key\":\"billing/a\",\"value\":\"1\"}]}";
+        expect(
+                403,
+                billing,
+                "POST /v1/rollouts " + plan,
+                "POST /v1/deployments " + plan.replace("]", "],\"allow_untested\":true"),
+                "POST /v1/deployments?dry_run " + plan.replace("billing", "wages"),
+                "PUT /v1/schemas/billing/?format=json",
+                "DELETE /v1/schemas/billing/",
+                "GET /v1/usage/wages/a",
+                "GET /v1/usage?prefix=wages/");
+        String rollout = send(billing, "POST /v1/deployments " + plan)
+                .headers()
+                .firstValue("location")
+                .orElseThrow();
+        expect(200, billing, "GET " + rollout + "?wait=5m", "GET /v1/keys/billing/a", "POST " + rollout + "/undo");
+        assertThat(send(billing, "GET /v1/usage/billing/a").body()).contains("\"name\":\"billing\"");
+    }
+
+    @Test
     void aChangeOfRightsEndsOnlyTheStreamsOfThatClient() throws Exception {
         start("read * get *", false);
         Iterator<String> unaffected = events(admin, "/v1/stream");

@@ -3,8 +3,11 @@ package dev.rumor.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.KeyWatch;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.node.TestTimeout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,6 +52,10 @@ class OpenApiIT {
         checkStatus(node, id);
         checkServices(node);
         checkRollouts(node);
+        Rumor withLargeValues = nodes.start("n3").ready().join();
+        checkDeployments(withLargeValues);
+        checkSchemas(withLargeValues);
+        checkUsage(node);
         checkErrors(node);
         assertThat(api.checked().stream()
                         .map(each -> each.replaceAll(" [0-9]+$", ""))
@@ -191,6 +198,48 @@ class OpenApiIT {
         }
         get(node, "/v1/rollouts", "/v1/rollouts", 200);
         get(node, path, "/v1/rollouts/unknown", 404);
+    }
+
+    private void checkDeployments(Rumor node) {
+        String path = "/v1/deployments";
+        String plan = "{'changes':[{'key':'d/a','value':'2'}]}".replace('\'', '"');
+        http.send(node, "PUT", "/v1/keys/d/a", "1");
+        assertThat(send(node, "POST", path, path + "?dry_run", plan).statusCode())
+                .isEqualTo(200);
+        String location = send(node, "POST", path, path, plan)
+                .headers()
+                .firstValue("location")
+                .orElseThrow();
+        get(node, "/v1/rollouts/{rollout}", location + "?wait=5m", 200);
+        change(node, "POST", path, "", plan);
+        assertThat(send(node, "POST", "/v1/rollouts/{rollout}/approve", location + "/approve", "")
+                        .statusCode())
+                .isEqualTo(412);
+        assertThat(send(node, "POST", "/v1/rollouts/{rollout}/undo", location + "/undo", "")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private void checkSchemas(Rumor node) {
+        String path = "/v1/schemas/{pattern}";
+        assertThat(send(node, "PUT", path, "/v1/schemas/d/?wait=all", "{\"minimum\":5}")
+                        .body())
+                .contains("\"invalid\":1");
+        get(node, "/v1/schemas", "/v1/schemas", 200);
+        for (int status : List.of(200, 404)) {
+            assertThat(send(node, "DELETE", path, "/v1/schemas/d/", "").statusCode())
+                    .isEqualTo(status);
+        }
+    }
+
+    private void checkUsage(Rumor node) throws IOException {
+        try (KeyWatch _ = KeyWatch.openGate(
+                "f/", "reload", List.of(node.address()), ConnectOptions.of(TestTimeout.LIMIT), line -> {})) {
+            await().until(() -> http.get(node, "/v1/usage/f/a").body().contains("\"program\""));
+            get(node, "/v1/usage/{key}", "/v1/usage/f/a", 200);
+        }
+        get(node, "/v1/usage", "/v1/usage?prefix=f/", 200);
+        get(node, "/v1/usage/{key}", "/v1/usage/", 400);
     }
 
     private void change(Rumor node, String method, String path, String id, String body) {

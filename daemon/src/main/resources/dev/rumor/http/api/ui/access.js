@@ -9,7 +9,8 @@ export const Access = createContext();
 
 export function useAccess() {
   const access = useContext(Access);
-  const has = (action, covers) => access.rights.some(rule => rule.action === "admin" || rule.action === action && covers(rule.subject));
+  const grants = (rule, action) => rule.action === action || rule.action === "deploy" && action === "get";
+  const has = (action, covers) => access.rights.some(rule => rule.action === "admin" || grants(rule, action) && covers(rule.subject));
   // Each change is conditional, so it also needs the right to get the key.
   const mayChange = key => !access.read_only && ["set", "get"].every(action => has(action, subject => key.startsWith(subject)));
   return {
@@ -20,6 +21,7 @@ export function useAccess() {
     mayDiscoverAny: has("discover", () => true),
     mayDiscoverAll: has("discover", subject => subject === ""),
     mayChange,
+    mayDeploy: key => mayChange(key) || !access.read_only && has("deploy", subject => key.startsWith(subject)),
     mayCreateIn: prefix => [prefix, ...access.rights.map(rule => rule.subject)].some(key => key.startsWith(prefix) && mayChange(key)),
   };
 }

@@ -29,7 +29,8 @@ export function keyUrl(route, key, parameters) {
 
 // Throws an error with a sentence for the user, and with `status` and `code` if the node has answered.
 export async function request(target, options) {
-  const headers = { accept: "application/json", ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
+  // The page must not count as a user of the keys that it shows, or a rollout would choose its host as a canary.
+  const headers = { accept: "application/json", "rumor-inspect": "true", ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
   const doubt = options.method && !target.startsWith("v1/after/") ? " It may or may not have stored the change." : "";
   const answer = await fetch(target, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options, headers }).catch(() => {
     throw new Error(`The node does not respond.${doubt}`);

@@ -1,5 +1,6 @@
 // Edits a draft. A draft has the `base` value that it replaces, the fields of the form, and the new `content` once it
-// is ready for the review. The review adds the `message`, the `plan` of a rollout and a `conflict`, which survive "Back".
+// is ready for the review. The review adds the `message`, the `plan` of a rollout, a `conflict` and the `refusal` of the
+// node, which survive "Back".
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
 import { fromBytes, fromForm, toBytes, toForm } from "./content.js";
@@ -55,7 +56,7 @@ function Form({ draft, update, isNew, onCancel }) {
     const content = fromForm(draft);
     checkSize(toBytes(content).length);
     if (!access.mayChange(draft.key)) throw new Error("You lack the rights to set and get this key, or the node is read-only.");
-    update({ content });
+    update({ content, refusal: null });
   }
   const lifetime = [base?.expires && `until ${formatTime(base.expires)}`, base?.while_up && "while its writer is up"].filter(Boolean);
   return html`
@@ -81,7 +82,7 @@ function Form({ draft, update, isNew, onCancel }) {
         ${lifetime.length > 0 && html`
           <label><input type="checkbox" checked=${draft.keepsLifetime}
             onChange=${e => update({ keepsLifetime: e.target.checked })} /> Keep the lifetime: ${lifetime.join(", ")}</label>`}
-        <${Problem} error=${action.error} />
+        <${Problem} error=${action.error ?? draft.refusal} />
         <div class="row">
           <button class="main" aria-disabled=${action.isBusy}>Review</button>
           <button type="button" onClick=${onCancel}>Discard</button>

@@ -22,7 +22,7 @@ function ofRollouts(all) {
   return all.filter(each => each.state === "paused" || hasFailed(each)).map(each => ({
     severity: "warning", kind: "rollout", subject: each.keys.join(" "), label: rolloutTitle(each), href: link("rollout", { id: each.id }),
     message: `${each.state} in stage ${each.stage}${each.reason ? `: ${each.reason}` : ""}`,
-    remedy: each.state === "paused" ? "resume or abort it" : "correct the value, and roll it out again",
+    remedy: each.state === "paused" ? `${each.awaits_approval ? "approve" : "resume"} or abort it` : "correct the value, and roll it out again",
   }));
 }
 

@@ -6,17 +6,21 @@ import { isBinary } from "./content.js";
 import { formatSize, formatTime, plural, shorten } from "./format.js";
 import { usePoll } from "./hooks.js";
 import { LostWrite, Path, Receipts, folderOf, useLostWrites } from "./key-parts.js";
+import { UsageSummary, usePrefixUsage } from "./usage.js";
 import { Reveal } from "./value.js";
 import { Age, Badge, KeyLink, KeyName, Pager, Pending, Search, Table, html, link } from "./widgets.js";
 
 const PREVIEW_CHARACTERS = 200;
 
-const FolderRow = ({ entry, parent }) => html`
-  <tr><td colspan="5">
-    <a class="folder" href=${link("keys", { prefix: entry.folder })}><${KeyName} name=${entry.folder.slice(parent.length)} /></a>
-  </td></tr>`;
+const FolderRow = ({ entry, parent, usage }) => html`
+  <tr>
+    <td colspan="5">
+      <a class="folder" href=${link("keys", { prefix: entry.folder })}><${KeyName} name=${entry.folder.slice(parent.length)} /></a>
+    </td>
+    <td><${UsageSummary} of=${usage} name=${entry.folder} isFolder /></td>
+  </tr>`;
 
-const KeyRow = ({ entry, parent, isShown, lost }) => html`
+const KeyRow = ({ entry, parent, isShown, lost, usage }) => html`
   <tr>
     <td>
       <${KeyLink} name=${entry.key} label=${entry.key.slice(parent.length)} />${" "}
@@ -33,6 +37,7 @@ const KeyRow = ({ entry, parent, isShown, lost }) => html`
     <td class="soft"><${Age} time=${entry.time} /></td>
     <td class="soft">${entry.node}${entry.while_up && ", while it is up"}</td>
     <td class="soft">${!entry.staged && html`<${Receipts} id=${entry.id} />`}</td>
+    <td><${UsageSummary} of=${usage} name=${entry.key} /></td>
   </tr>`;
 
 function count(entries) {
@@ -46,7 +51,7 @@ export function Folder({ query }) {
   const [isShown, setShown] = useState(false), access = useAccess();
   const target = url("v1/folders", { prefix, from: starts.at(-1), preview: isShown && PREVIEW_CHARACTERS + 1 });
   const result = usePoll(() => call(target), [target]), page = result.data, parent = folderOf(prefix);
-  const lostWrite = useLostWrites(prefix, !starts.length && page);
+  const lostWrite = useLostWrites(prefix, !starts.length && page), usage = usePrefixUsage(prefix);
   // The buttons remain while a page loads, so that they keep the focus.
   const [hasTurned, setTurned] = useState(false), isPaged = Boolean(hasTurned || starts.length || page?.next);
   const total = html`
@@ -78,10 +83,10 @@ export function Folder({ query }) {
           onNext=${page?.next && (() => show(prefix, [...starts, page.next]))}>${total}<//>`}
       <${Pending} of=${result} />
       ${page?.entries.length > 0 && html`
-        <${Table} columns=${["Name", isShown ? "Value" : "Size", "Changed", "Written on", "Stored by"]}>
+        <${Table} columns=${["Name", isShown ? "Value" : "Size", "Changed", "Written on", "Stored by", "Used by"]}>
           ${page.entries.map(entry => entry.folder
-            ? html`<${FolderRow} key=${entry.folder} entry=${entry} parent=${parent} />`
-            : html`<${KeyRow} key=${entry.key} entry=${entry} parent=${parent} isShown=${isShown} lost=${lostWrite(entry)} />`)}
+            ? html`<${FolderRow} key=${entry.folder} entry=${entry} parent=${parent} usage=${usage} />`
+            : html`<${KeyRow} key=${entry.key} entry=${entry} parent=${parent} isShown=${isShown} lost=${lostWrite(entry)} usage=${usage} />`)}
         <//>`}
       ${!isPaged && total}
     </section>`;

@@ -24,7 +24,8 @@ export function usePoll(load, inputs, { every = POLL_MS, until = () => false } =
         if (isActive) setResult(old => ({ subject, error, data: keeps(old) ? old.data : undefined }));
         if (error.code === "denied") return;
       }
-      if (isActive) timer = setTimeout(poll, every);
+      // A hidden page loads nothing, and must not wait for a long interval when it is shown.
+      if (isActive) timer = setTimeout(poll, document.hidden ? Math.min(every, POLL_MS) : every);
     }
     poll();
     return () => { isActive = false; clearTimeout(timer); };

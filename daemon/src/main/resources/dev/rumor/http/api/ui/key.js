@@ -7,6 +7,7 @@ import { formatSize, formatTime } from "./format.js";
 import { History } from "./history.js";
 import { useAction, useLoad, usePoll } from "./hooks.js";
 import { Path, Receipts } from "./key-parts.js";
+import { Usage } from "./usage.js";
 import { Reveal, Value, download } from "./value.js";
 import { Age, Badge, Card, Facts, Outcome, Pending, Problem, html, link } from "./widgets.js";
 import { readBase } from "./writes.js";
@@ -85,6 +86,7 @@ export function Key({ query: { name = "" } }) {
         : listing.data && html`<p class="empty">${absence}</p>`}
       <//>
       ${listing.data && access.mayGet(name) && html`
+        <${Usage} key="usage" name=${name} />
         <${History} key=${stable?.id} every=${historyInterval(stable)} read=${readHistory} isShown=${isShown} action=${revert} />`}`}`;
 }
 

@@ -68,6 +68,7 @@ export function Review({ draft, update, close, isShown, onSaved }) {
       const { id } = await (plan ? startRollout(draft, note, plan) : write(draft, note));
       close(() => plan ? location.assign(link("rollout", { id })) : onSaved(id ? OUTCOMES[kind] : "The key already has this value."));
     } catch (error) {
+      if (kind === "set" && error.code === "invalid") update({ refusal: error });
       const current = error.status === 412 ? await readBase(key) : base;
       if (current?.id === base?.id) throw error;
       update({ base: current, conflict: { wasAbsent: !base, note: current && await readNote(key, current.id) } });

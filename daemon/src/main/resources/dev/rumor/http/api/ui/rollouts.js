@@ -1,23 +1,30 @@
 // The list of rollouts, and one rollout as a picture of its hosts.
 import { useState } from "preact/hooks";
-import { useAccess, useNote } from "./access.js";
+import { useAccess } from "./access.js";
 import { call, readKey, url } from "./api.js";
-import { formatDuration, number, plural } from "./format.js";
+import { formatDuration, formatTime, number, plural } from "./format.js";
 import { useLoad, usePoll } from "./hooks.js";
+import { Command, CommandButtons, rolloutPath } from "./rollout-commands.js";
 import { Diff, Reveal, Value } from "./value.js";
-import { Age, Author, Badge, Card, Confirm, Facts, Field, KeyLink, KeyName, Listing, Pending, Tiles, html, link, tone } from "./widgets.js";
+import { Age, Author, Badge, Card, Facts, Foreign, KeyLink, KeyName, Listing, Outcome, Pending, Tiles, html, link, tone } from "./widgets.js";
 
 const POLL_MS = 1000;
 const MAX_NAMED_HOSTS = 40;
 const MAX_NAMED_KEYS = 3;
-const HOST_STATES = ["failed", "silent", "soaking", "healthy", "waiting"];
-const COMMANDS = {
-  Abort: "All hosts return to the stable values.",
-  Resume: "This node takes over the rollout and continues it.",
-  Promote: "The new values become stable on all hosts at once, without the remaining stages and their checks.",
+const HOST_STATES = ["failed", "silent", "soaking", "healthy", "waiting", "skipped"];
+const ROLES = {
+  user: "user", member: "member", unknown: "usage unknown", absent: "absent at the start", maintenance: "in maintenance", left: "has left",
+};
+const COVERAGE = {
+  untested: "The key has users, and none has tested the new value.",
+  unknown: "No user is known, but some hosts could not say whether they use the key.",
+  unused: "No program uses the key.",
+  tested: "A program has received the new value, and a gate has passed afterwards.",
+  unchanged: "The key already had this value.",
 };
 
-const path = id => `v1/rollouts/${encodeURIComponent(id)}`;
+// The rollout does not wait for these hosts, whatever their state says.
+const withShownState = host => ["absent", "maintenance", "left"].includes(host.role) && host.state !== "failed" ? { ...host, state: "skipped" } : host;
 
 export function rolloutTitle({ keys, hidden_keys }) {
   const names = keys.slice(0, MAX_NAMED_KEYS).map(key => html`<${KeyName} name=${key} />`), more = keys.length - names.length;
@@ -33,14 +40,17 @@ const rolloutRow = rollout => html`
   <tr key=${rollout.id}>
     <td><a href=${link("rollout", { id: rollout.id })}>${rolloutTitle(rollout)}</a><p class="soft small">${rollout.message}</p></td>
     <td><${Badge} state=${rollout.state} /></td>
-    <td>stage ${rollout.stage} of ${rollout.stages.length}</td>
+    <td>stage ${rollout.stage} of ${rollout.stages.length}${rollout.awaits_approval && html`<p class="warm small">needs approval</p>`}</td>
     <td><${Author} of=${rollout} /></td>
     <td class="soft"><${Age} time=${rollout.started} /></td>
   </tr>`;
 
 const hostRow = host => html`
   <tr key=${host.name}>
-    <td>${host.name}</td><td class="soft">stage ${host.stage}</td><td><${Badge} state=${host.state} /> ${host.reason}</td>
+    <td>${host.name}</td>
+    <td class="soft">${ROLES[host.role]}</td>
+    <td class="soft">stage ${host.stage}</td>
+    <td><${Badge} state=${host.state} /> <${Foreign} text=${host.reason} /></td>
   </tr>`;
 
 export function Rollouts() {
@@ -58,12 +68,17 @@ export function Rollouts() {
 
 function Stage({ rollout, stage, position }) {
   const selector = /^\d+$/.test(stage.selector) ? plural(Number(stage.selector), "host") : stage.selector;
-  const counts = HOST_STATES.filter(state => stage[state]).map(state => `${number.format(stage[state])} ${state}`);
+  const hosts = rollout.hosts.filter(host => host.stage === position).map(withShownState);
+  const count = state => hosts.filter(host => host.state === state).length;
+  const counts = HOST_STATES.filter(count).map(state => `${number.format(count(state))} ${state}`);
   return html`
     <li aria-current=${!rollout.ended && position === rollout.stage ? "step" : null}>
-      <p><b>Stage ${position}</b> <span class="badge soft">${selector}</span></p>
+      <p>
+        <b>Stage ${position}</b> <span class="badge soft">${selector}</span>
+        ${rollout.approve_after?.includes(position) && html`<span class="badge soft">then approval</span>`}
+      </p>
       <p class="soft small">${counts.join(", ") || "no further hosts"}</p>
-      <${Tiles} hosts=${rollout.hosts.filter(host => host.stage === position)} isDense=${stage.members > MAX_NAMED_HOSTS} />
+      <${Tiles} hosts=${hosts} isDense=${stage.members > MAX_NAMED_HOSTS} />
     </li>`;
 }
 
@@ -74,7 +89,7 @@ function StagedDiff({ change }) {
 
 // After the end, the stable value can be another one than the rollout was meant to replace, so there is no diff.
 function Changes({ rollout }) {
-  const result = useLoad(() => call(url(path(rollout.id), { values: true })), []);
+  const result = useLoad(() => call(url(rolloutPath(rollout.id), { values: true })), []);
   const row = change => html`
     <tr key=${change.key}><td>
       <${KeyLink} name=${change.key} />
@@ -89,7 +104,10 @@ function Changes({ rollout }) {
 
 const Progress = ({ rollout }) => html`
   <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${rollout.state} /></span>`}>
-    ${rollout.reason && html`<p class="notice ${tone(rollout.state)}">${rollout.reason}</p>`}
+    ${rollout.reason && html`<p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
+    ${rollout.waiting_for && html`<p id="waiting">Waiting for <${Foreign} text=${rollout.waiting_for} />.</p>`}
+    ${rollout.state === "completed" && rollout.untested_keys > 0 && html`
+      <p class="notice warm">${plural(rollout.untested_keys, "key")} with users changed without a test.</p>`}
     ${rollout.ended && html`<p>${ending(rollout)} This was their last state:</p>`}
     ${!rollout.has_gates && !rollout.ended && html`
       <p class="notice warm">No selected host is known to have a health check or another gate, so a bad value can pass all stages.</p>`}
@@ -100,23 +118,28 @@ const Progress = ({ rollout }) => html`
       Started: html`<${Age} time=${rollout.started} />`,
       Ended: rollout.ended && html`<${Age} time=${rollout.ended} />`,
       "Soak time": formatDuration(rollout.soak_ms),
+      Remaining: !rollout.ended && rollout.remaining_ms > 0 && `at least ${formatDuration(rollout.remaining_ms)}`,
+      Deadline: !rollout.ended && rollout.deadline && formatTime(rollout.deadline),
+      Services: rollout.services.join(", "),
+      "Untested keys": rollout.allow_untested && "allowed",
       "Tolerated silent hosts": rollout.tolerate > 0 && rollout.tolerate,
       "Advanced by": rollout.advancing_member,
       Id: html`<code>${rollout.id}</code>`,
     }} />
   <//>`;
 
+const coverageRow = ({ key, state }) => html`
+  <tr key=${key}><td><${KeyLink} name=${key} /></td><td><${Badge} state=${state} /> <span class="soft">${COVERAGE[state]}</span></td></tr>`;
+
+const sortedByState = (items, states) => items.toSorted((a, b) => states.indexOf(a.state) - states.indexOf(b.state));
+
 export function Rollout({ query: { id = "" } }) {
-  const [isShown, setShown] = useState(false), [command, setCommand] = useState(null);
-  const [tolerate, setTolerate] = useState("");
-  const { mayChange } = useAccess(), [{ author }] = useNote();
-  const result = usePoll(() => call(path(id)), [], { every: POLL_MS }), rollout = result.data;
+  const [isShown, setShown] = useState(false), [command, setCommand] = useState(null), [outcome, setOutcome] = useState();
+  const result = usePoll(() => call(rolloutPath(id)), [], { every: POLL_MS }), rollout = result.data;
   if (!rollout) return html`<${Pending} of=${result} />`;
-  const mayControl = !rollout.ended && !rollout.hidden_keys && rollout.keys.every(mayChange);
-  const hosts = rollout.hosts.toSorted((a, b) => HOST_STATES.indexOf(a.state) - HOST_STATES.indexOf(b.state));
-  async function send() {
-    await call(url(`${path(id)}/${command.toLowerCase()}`, { author, tolerate: command === "Resume" && tolerate }), { method: "POST" });
+  function close(text) {
     setCommand(null);
+    setOutcome(text);
     result.reload();
   }
   return html`
@@ -124,25 +147,20 @@ export function Rollout({ query: { id = "" } }) {
       <h2 class="heading"><a href=${link("rollouts")}>Rollouts</a><span class="soft"> / </span>${rolloutTitle(rollout)}</h2>
       <div class="row">
         <${Reveal} isShown=${isShown} onChange=${setShown} />
-        ${mayControl && html`
-          ${rollout.state === "paused" && html`<button onClick=${() => setCommand("Resume")}>Resume</button>`}
-          <button onClick=${() => setCommand("Promote")}>Promote</button>
-          <button class="danger" onClick=${() => setCommand("Abort")}>Abort</button>`}
+        <${CommandButtons} rollout=${rollout} onChoose=${setCommand} />
       </div>
     </div>
     <${Pending} of=${result} />
-    ${command && html`
-      <${Card} key=${command} title=${command}>
-        <${Confirm} label="${command} rollout" isDangerous=${command !== "Resume"} onConfirm=${send} onCancel=${() => setCommand(null)}>
-          <p>${COMMANDS[command]}</p>
-          ${command === "Resume" && html`
-            <${Field} label="Tolerated silent hosts" type="number" min="0" placeholder=${rollout.tolerate}
-              value=${tolerate} onValue=${setTolerate} />`}
-        <//>
-      <//>`}
+    ${command ? html`<${Command} key=${command} name=${command} rollout=${rollout} onClose=${close} />` : html`<${Outcome} text=${outcome} />`}
     <${Progress} rollout=${rollout} />
     ${isShown && html`<${Changes} rollout=${rollout} />`}
+    ${rollout.coverage.length > 0 && html`
+      <${Card} id="coverage" title="Keys">
+        <${Listing} items=${sortedByState(rollout.coverage, Object.keys(COVERAGE))} noun="key" columns=${["Key", "Test"]}
+          words=${Object.values} row=${coverageRow} />
+      <//>`}
     <${Card} id="hosts" title=${rollout.ended ? "Hosts at the end" : "Hosts"}>
-      <${Listing} items=${hosts} noun="host" columns=${["Host", "Stage", "State"]} words=${Object.values} row=${hostRow} />
+      <${Listing} items=${sortedByState(rollout.hosts.map(withShownState), HOST_STATES)} noun="host"
+        columns=${["Host", "Role", "Stage", "State"]} words=${Object.values} row=${hostRow} />
     <//>`;
 }

@@ -10,8 +10,10 @@ const PAGE_ROWS = 100;
 
 const TONES = {
   passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good", heard: "good",
-  running: "new", soaking: "new", staged: "new", joining: "new",
+  tested: "good", applied: "good", current: "good",
+  running: "new", soaking: "new", staged: "new", joining: "new", pending: "new",
   warning: "warm", paused: "warm", silent: "warm", behind: "warm", suspected: "warm", broken: "warm", unknown: "warm",
+  untested: "warm", outdated: "warm",
   critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad",
 };
 const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
@@ -32,6 +34,9 @@ export const Card = ({ id, title, aside, wide, children }) => html`
 export const KeyName = ({ name }) => name.split("/").map((part, k) =>
   html`${k > 0 && "/"}<bdi>${withVisibleControls(part).replace(/^\s+|\s+$|\s{2,}/g, spaces => "␣".repeat(spaces.length))}</bdi>`);
 
+// Text of another program, which can contain any character.
+export const Foreign = ({ text }) => html`<bdi>${withVisibleControls(text)}</bdi>`;
+
 export const KeyLink = ({ name, label }) => html`<a href=${link("key", { name })}><${KeyName} name=${label || name} /></a>`;
 
 export const Badge = ({ state, count }) => html`<span class="badge ${tone(state)}">${count} ${state}</span>`;
@@ -44,7 +49,7 @@ export const Author = ({ of }) => of.author
   ? html`<bdi>${of.author}</bdi>${!of.author_verified && html`<span class="soft"> (unverified)</span>`}`
   : html`<span class="soft">unknown author</span>`;
 
-export const Problem = ({ error, children }) => error && html`<p class="notice bad" role="alert">${error.message}${children}</p>`;
+export const Problem = ({ error, children }) => error && html`<p class="notice bad" role="alert">${withVisibleControls(error.message)}${children}</p>`;
 
 export const Outcome = ({ text }) => text && html`<p id="outcome" class="notice good" role="status">${text}</p>`;
 

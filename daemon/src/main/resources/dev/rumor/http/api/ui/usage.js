@@ -1,0 +1,96 @@
+// The clients that use keys: a summary for each row of a folder, and the details of one key.
+import { useEffect, useState } from "preact/hooks";
+import { call, keyUrl, nodeTime, url } from "./api.js";
+import { list, number, plural, withVisibleControls } from "./format.js";
+import { usePoll } from "./hooks.js";
+import { Age, Badge, Card, Foreign, KeyName, Listing, Pending, html } from "./widgets.js";
+
+// Each question goes to all members.
+const POLL = { every: 30_000 };
+const TYPING_MS = 500;
+const KINDS = { read: "has read", poll: "polls", watch: "watches", command: "watches" };
+
+const hasFailed = client => client?.command?.state === "failed";
+const canHaveMore = host => host.state !== "complete" || host.truncated;
+
+// One question for all rows. It waits until the user has stopped typing the prefix.
+export function usePrefixUsage(prefix) {
+  const [settled, setSettled] = useState(prefix);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(prefix), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [prefix]);
+  const result = usePoll(() => call(url("v1/usage", { prefix: settled })), [settled], POLL);
+  return prefix.startsWith(settled) ? result : {};
+}
+
+// `name` is a key or a folder that the answer covers.
+export function UsageSummary({ of: { data, error }, name, isFolder }) {
+  if (error || !data) return html`<span class="usage soft" title=${error?.message}>${error ? "unknown" : "…"}</span>`;
+  const uses = ({ key, prefix }) => key === name || prefix && name.startsWith(key) || isFolder && key.startsWith(name);
+  const users = data.hosts.filter(host => host.clients.some(uses));
+  const failed = users.filter(host => host.clients.some(client => uses(client) && hasFailed(client)));
+  const unknown = data.hosts.filter(host => canHaveMore(host) && !host.clients.some(uses));
+  const count = (hosts, tone, text) => hosts.length > 0 && html`<span class=${tone} title=${list(hosts.map(host => host.name))}>${text}</span>`;
+  const parts = [
+    count(users, "", plural(users.length, "host")),
+    count(failed, "bad", `${number.format(failed.length)} failed`),
+    count(unknown, "warm", users.length ? `${number.format(unknown.length)} unknown` : `unknown on ${plural(unknown.length, "host")}`),
+  ].filter(Boolean);
+  return html`<span class="usage soft">${parts.length ? parts.map((part, k) => [k > 0 && ", ", part]) : "no users"}</span>`;
+}
+
+// The failure of a rollout is still shown after the command has applied the stable values.
+const Failure = ({ command }) => html`
+  <tr class="details"><td colspan="4">
+    <p class="bad">${command.state !== "failed" && "Earlier failure: "}<${Foreign} text=${command.reason} /></p>
+    ${command.output && html`<pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>`}
+    ${command.output_hidden && html`
+      <p class="soft small">To see the output, you need the right admin, or the watcher must use <code>--share-output</code> and you
+        ${" "}need the right to get its whole prefix.</p>`}
+  </td></tr>`;
+
+const scope = ({ key, prefix }) => !prefix ? "this key" : key ? html`the prefix <${KeyName} name=${key} />` : "all keys";
+
+const clientRow = ({ host, client, client: { command } }) => html`
+  <tr>
+    <td>${host.name}</td>
+    <td>
+      ${client.name ? html`<${Foreign} text=${client.name} />` : html`<i>(no name)</i>`}
+      <p class="soft small">
+        ${KINDS[client.kind]} ${scope(client)}${["read", "poll"].includes(client.kind) && html`, <${Age} time=${client.last_read} />`}
+      </p>
+    </td>
+    <td><${Badge} state=${client.received} /><p class="soft mono">${client.write}</p></td>
+    <td>${command && html`<${Badge} state=${command.state} /><p class="soft mono"><${Foreign} text=${command.program} /></p>`}</td>
+  </tr>
+  ${command?.reason && html`<${Failure} command=${command} />`}`;
+
+const unknownRow = ({ host }) => html`
+  <tr>
+    <td>${host.name}</td>
+    <td colspan="3"><${Badge} state="unknown" /> ${host.reason || "the member has more clients than fit into its answer"}</td>
+  </tr>`;
+
+function Users({ hosts }) {
+  const known = hosts.flatMap(host => host.clients.map(client => ({ host, client })));
+  const rows = [...known.sort((a, b) => hasFailed(b.client) - hasFailed(a.client)), ...hosts.filter(canHaveMore).map(host => ({ host }))];
+  if (!rows.length) return html`<p class="empty">No program has used this key in the last 30 days.</p>`;
+  const others = hosts.filter(host => !host.clients.length && !canHaveMore(host)).map(host => host.name);
+  const words = ({ host, client }) => [host.name, ...client ? [client.name, client.received, client.command?.state] : ["unknown"]];
+  return html`
+    <${Listing} items=${rows} noun="client" columns=${["Host", "Client", "Received", "Command"]} words=${words}
+      row=${each => each.client ? clientRow(each) : unknownRow(each)} />
+    ${others.length > 0 && html`<p class="soft small">Not used on ${list(others)}.</p>`}`;
+}
+
+export function Usage({ name }) {
+  const result = usePoll(async () => ({ ...await call(keyUrl("usage", name)), time: new Date(nodeTime()).toISOString() }), [name], POLL);
+  const aside = html`
+    <p>${result.data && html`asked <${Age} time=${result.data.time} />`} <button class="quiet" onClick=${result.reload}>Ask again</button></p>`;
+  return html`
+    <${Card} id="usage" title="Used by" aside=${aside}>
+      <${Pending} of=${result} />
+      ${result.data && html`<${Users} hosts=${result.data.hosts} />`}
+    <//>`;
+}

@@ -1,0 +1,170 @@
+package dev.rumor.http.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Deployments, and the usage and the rules on which they depend.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HttpDeploymentsIT {
+
+    private final HttpTestClient http = new HttpTestClient();
+    private final TestNodes nodes = new TestNodes(http::start);
+    private Rumor node;
+
+    @BeforeAll
+    void startNode() throws IOException {
+        node = nodes.start("n1").ready().join();
+    }
+
+    @AfterAll
+    void closeAll() {
+        http.close();
+        nodes.close();
+    }
+
+    /// @param line the method, the path, and optionally a body with single quotes
+    private JsonNode expect(int status, String line) {
+        String[] parts = line.replace('\'', '"').split(" ", 3);
+        HttpResponse<String> response = http.send(node, parts[0], parts[1], parts.length > 2 ? parts[2] : "");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        return HttpTestClient.json(response);
+    }
+
+    private String deploy(String plan) {
+        return "/v1/rollouts/"
+                + expect(201, "POST /v1/deployments " + plan).at("/rollout/id").asText();
+    }
+
+    private List<String> stableValues(String prefix) {
+        return http.get(node, "/v1/keys?stable&prefix=" + prefix)
+                .body()
+                .lines()
+                .map(HttpTestClient::json)
+                .map(each -> each.get("key").asText() + "=" + each.get("value").asText())
+                .toList();
+    }
+
+    @Test
+    void aDeploymentChangesOnlyTheDifferencesAndCanBeUndone() {
+        List.of("a", "b", "c", "d").forEach(name -> expect(201, "PUT /v1/keys/p/" + name + "?flags=7 1"));
+        List<String> before = stableValues("p/");
+        String plan = "{'changes':[{'key':'p/a','value':'1','flags':7},{'key':'p/b','value':'2'}],"
+                + "'prune':{'prefix':'p/','keep':['p/d']}}";
+
+        JsonNode dryRun = expect(200, "POST /v1/deployments?dry_run " + plan);
+        assertThat(dryRun.at("/rollout/changes").findValuesAsText("key")).containsExactly("p/b", "p/c");
+        assertThat(stableValues("p/")).isEqualTo(before);
+
+        String path = deploy(plan);
+        assertThat(expect(200, "GET " + path + "?wait=5m").get("succeeded").asBoolean())
+                .isTrue();
+        assertThat(stableValues("p/")).containsExactly("p/a=1", "p/b=2", "p/d=1");
+        assertThat(expect(200, "POST /v1/deployments " + plan).has("rollout")).isFalse();
+
+        expect(200, "POST " + path + "/undo?message=mistake");
+        assertThat(stableValues("p/")).isEqualTo(before);
+        assertThat(expect(200, "GET /v1/history/p/b").at("/entries/0/message").asText())
+                .contains("mistake");
+    }
+
+    @Test
+    void aPlanNamesItsServicesAndItsDeadline() {
+        expect(200, "POST /v1/instances {'name':'web','port':80,'check':{'ttl':'1h','status':'passing'}}");
+        await().until(() -> expect(200, "GET /v1/services/web").size() == 1);
+        String fields = "'changes':[{'key':'named','value':'1'}],'services':['web']";
+
+        JsonNode rollout = expect(200, "POST /v1/deployments?dry_run {" + fields + ",'deadline':'3h'}")
+                .get("rollout");
+        assertThat(Instant.parse(rollout.get("deadline").asText()))
+                .isEqualTo(Instant.parse(rollout.get("started").asText()).plus(Duration.ofHours(3)));
+        for (JsonNode each : List.of(rollout, expect(201, "POST /v1/rollouts {" + fields + "}"))) {
+            assertThat(each.at("/services/0").asText()).isEqualTo("web");
+            assertThat(each.at("/hosts/0/role").asText()).isEqualTo("user");
+        }
+    }
+
+    @Test
+    void onlyTheReadsOfProgramsCountAsUse() {
+        expect(201, "PUT /v1/keys/u/a 1");
+        for (String path : List.of("keys/u/a?stable", "keys/u/a?history", "history/u/a", "folders?prefix=u/")) {
+            expect(200, "GET /v1/" + path);
+        }
+        assertThat(read("/v1/keys/u/a", "Rumor-Inspect", "true")).isEqualTo(200);
+        assertThat(read("/v1/keys?prefix=u/", "Rumor-Inspect", "true")).isEqualTo(200);
+        assertThat(read("/v1/keys/u/a", "Rumor-Inspect", "yes")).isEqualTo(400);
+        assertThat(read("/v1/keys/u/a", "User-Agent", "shop/1.0")).isEqualTo(200);
+        assertThat(read("/v1/keys/u/missing", "User-Agent", "cron")).isEqualTo(404);
+
+        assertThat(users("/u/a")).containsExactly("shop/1.0");
+        assertThat(users("?prefix=u/")).containsExactlyInAnyOrder("shop/1.0", "cron");
+    }
+
+    private int read(String path, String header, String value) {
+        return http.send(http.request(node, path).header(header, value).build()).statusCode();
+    }
+
+    private List<String> users(String subject) {
+        return expect(200, "GET /v1/usage" + subject).at("/hosts/0/clients").findValuesAsText("name");
+    }
+
+    @Test
+    void aRuleRefusesValuesUntilItIsDeleted() {
+        expect(201, "PUT /v1/keys/s/old {'port':0}");
+        JsonNode report = expect(200, "PUT /v1/schemas/s/* \uFEFF{'properties':\r\n{'port':{'minimum':1}}}");
+        assertThat(report.findValuesAsText("key")).containsExactly("s/old");
+        assertThat(expect(200, "GET /v1/schemas").findValuesAsText("pattern")).containsExactly("s/*");
+        assertThat(expect(400, "PUT /v1/keys/s/new {'port':0}").get("detail").asText())
+                .contains("s/new", "/port", "s/*");
+
+        expect(200, "DELETE /v1/schemas/s/*");
+        expect(201, "PUT /v1/keys/s/new {'port':0}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            POST /v1/deployments {'dry_run':true}                           | 'dry_run' is not supported
+            POST /v1/deployments {'prune':true}                             | must be an object
+            POST /v1/deployments {'prune':{}}                               | prefix
+            POST /v1/deployments {'prune':{'prefix':'x/','kept':['x/a']}}   | 'kept' is not supported
+            POST /v1/deployments {'deadline':'5'}                           | not a duration
+            POST /v1/deployments {'approve_after':['1']}                    | an array of integers
+            POST /v1/deployments {'approve_after':[4294967297]}             | at most 32 bits
+            POST /v1/deployments {'changes':[{'key':'x.json','value':'{'}]} | x.json
+            PUT /v1/schemas/x/                                              | either a JSON Schema
+            PUT /v1/schemas/x/?format=json {}                               | either a JSON Schema
+            PUT /v1/schemas/x/?format=xml                                   | toml
+            """)
+    void anInvalidRequestIsRefused(String line, String problem) {
+        assertThat(expect(400, line).get("detail").asText()).contains(problem);
+    }
+
+    @Test
+    void aReadOnlyNodeAllowsOnlyADryRun() throws IOException {
+        Rumor readOnly =
+                nodes.start("n2", Map.of("http-read-only", "true")).ready().join();
+        String plan = "{\"changes\":[{\"key\":\"a\",\"value\":\"1\"}]}";
+        assertThat(http.send(readOnly, "POST", "/v1/deployments?dry_run", plan).statusCode())
+                .isEqualTo(200);
+        assertThat(List.of(
+                        http.send(readOnly, "POST", "/v1/deployments", plan),
+                        http.send(readOnly, "PUT", "/v1/schemas/a?format=json", ""),
+                        http.send(readOnly, "DELETE", "/v1/schemas/a", "")))
+                .allSatisfy(each -> assertThat(each.body()).contains("\"status\":403", "--http-read-only"));
+    }
+}
