@@ -43,6 +43,8 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <protobuf.version>4.37.1</protobuf.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <!-- The version that Micrometer uses. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <re2j.version>1.8</re2j.version>
@@ -177,6 +179,18 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+        <exclusions>
+          <!-- 2 MB for the protobuf format. The daemon serves only text. -->
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
