@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.consul.ConsulPort.Answer;
@@ -88,6 +89,21 @@ class KeysAndEventsIT {
         first.node().rumor().abortRollout(id).join();
         assertThat(returning.join().body()).isEqualTo("old");
         assertThat(returning.join().index()).isGreaterThan(index);
+    }
+
+    @Test
+    void aRuleRefusesAValueAndItsWholeTransaction() {
+        first.node()
+                .rumor()
+                .setSchema(SchemaRule.ofFormat("ruled/n", "number"), "", Wait.local())
+                .join();
+        for (String request :
+                new String[] {"PUT kv/ruled/n on", "PUT kv/ruled/n?cas=0 on", txn("set ruled/free", "set ruled/n")}) {
+            assertThat(first.expect(400, request).body())
+                    .contains("'ruled/n' breaks the rule 'ruled/n' (number): at line 1, column 1");
+        }
+        first.expect(404, "GET kv/ruled/?recurse");
+        first.ok("PUT kv/ruled/n 1");
     }
 
     @Test

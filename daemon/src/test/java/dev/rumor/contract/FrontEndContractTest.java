@@ -13,6 +13,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
@@ -128,6 +129,21 @@ class FrontEndContractTest {
         assertFails(ErrorCode.INVALID, "the cursor must be", () -> frontEnd.readFirst("nonsense"));
         assertFails(ErrorCode.INVALID, "the cursor must be", () -> frontEnd.watch("", "nonsense", () -> {}));
         assertFails(ErrorCode.TOO_LARGE, "the limit is 10", () -> write(change("k", "v".repeat(11))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRuleRefusesAValueWithItsKeyAndThePlace(Kind kind) throws IOException {
+        start(kind, Map.of());
+        SchemaRule rule = SchemaRule.ofJsonSchema("app/", "properties: {port: {maximum: 99}}");
+        node.rumor().setSchema(rule, "", Wait.local()).join();
+        write(change("app/a.yaml", "port: 80"));
+        String refusal = "the value of 'app/a.yaml' breaks the rule 'app/' (json-schema): at ";
+        assertFails(ErrorCode.INVALID, refusal + "/port", () -> write(change("app/a.yaml", "port: 100")));
+        assertFails(ErrorCode.INVALID, refusal + "line 2, column 3", () -> write(change("app/a.yaml", "a: 1\n b: 2")));
+        assertThat(frontEnd.get("app/a.yaml")).contains("port: 80");
+        write(KeyChange.delete("app/a.yaml"));
+        assertThat(frontEnd.list("")).isEmpty();
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.ClusterSecrets;
@@ -78,6 +79,18 @@ class RestoredClusterTest extends BackupNodes {
                 new Writes(0, List.of(version)),
                 Attributes.NONE));
         return Files.write(directory.resolve("made.backup"), file.finish(0).data());
+    }
+
+    @Test
+    void rulesReturnTogetherWithTheValuesThatBreakThem() throws IOException {
+        Rumor old = start("n1", "old");
+        set(old, "rate", "oops");
+        old.setSchema(SchemaRule.ofFormat("rate", "number"), "", Wait.local()).join();
+
+        Rumor restored = startRestored(backup(old), "n1");
+        assertThat(get(restored, "rate")).isEqualTo("oops");
+        assertThat(restored.versions().cluster()).isEqualTo("0.4");
+        assertThatThrownBy(() -> set(restored, "rate", "again")).hasMessageContaining("breaks the rule");
     }
 
     @Test

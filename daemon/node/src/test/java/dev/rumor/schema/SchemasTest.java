@@ -14,6 +14,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Revert;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
@@ -142,6 +143,16 @@ class SchemasTest {
     void aRuleNeedsMembersThatObeyIt() throws IOException {
         Rumor node = nodes.start("n1", Map.of("max-cluster-version", "0.3"));
         assertFails(ErrorCode.NEEDS_UPGRADE, "n1", add(node, NUMBERS));
+    }
+
+    @Test
+    void aRolloutOfAnInvalidValueDoesNotStart() throws IOException {
+        Rumor node = nodes.start("n1");
+        add(node, NUMBERS).join();
+        assertThatThrownBy(() -> node.startRollout(RolloutPlan.of(List.of(change("n/a", "x"))))
+                        .join())
+                .hasMessageContaining("'n/a' breaks the rule 'n/'");
+        assertThat(node.rollouts()).isEmpty();
     }
 
     @Test
