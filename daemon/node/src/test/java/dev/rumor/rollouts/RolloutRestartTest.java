@@ -47,7 +47,7 @@ class RolloutRestartTest {
     }
 
     @Test
-    void aRestartKeepsOnlyValuesThatWereHealthy() throws IOException {
+    void aCleanRestartKeepsOnlyTheValuesOfOpenRollouts() throws IOException {
         Rumor plain = nodes.start("plain");
         Rumor canary = startCanary(plain);
         nodes.start("witness", plain); // the others keep a peer while the canary restarts
@@ -73,15 +73,17 @@ class RolloutRestartTest {
         plain.abortRollout(ended).join();
         long start = System.nanoTime();
         Rumor restarted = startCanary(plain);
-        assertThat(restarted.get("soaking")).isEmpty();
+        assertThat(restarted.get("soaking")).isPresent();
         if (restarted.get("healthy/ended").isPresent()) {
             assertThat(Duration.ofNanos(System.nanoTime() - start))
                     .as("only a node that has waited in vain for its cluster may show this value")
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(3));
         }
         awaitText(restarted, "healthy/ended", "none");
-        assertThat(restarted.list("")).map(KeyValue::key).containsExactly("healthy");
-        assertThat(plain.awaitRollout(soaking).join().state()).isEqualTo(State.FAILED);
+        assertThat(restarted.list("")).map(KeyValue::key).containsExactly("healthy", "soaking");
+        until(() -> plain.rollout(soaking).state() == State.RUNNING);
+        plain.abortRollout(soaking).join();
+        awaitText(restarted, "soaking", "none");
         restarted.close();
 
         try (RowStore rows = new SqliteRowStore(directory)) {

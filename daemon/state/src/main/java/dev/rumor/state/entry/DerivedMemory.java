@@ -91,15 +91,36 @@ final class DerivedMemory {
     private static long ofRollout(Decoder definition) throws InvalidStateException {
         long memory = ofString(definition.bytes());
         for (long keys = definition.number(); keys > 0; keys--) {
-            KeyEntry base = definition.entry();
-            memory += ROLLOUT_KEY_BYTES + base.key().length() + base.otherWriters() * KeyEntry.WRITER_BYTES;
-            memory += KeyEntry.memory(base.value()) + base.attributes().bytes().length;
+            memory += ofRolloutKey(definition.entry());
             memory += KeyEntry.memory(definition.value())
                     + definition.attributes().bytes().length;
         }
         for (long stages = definition.number(); stages > 0; stages--) {
             memory += ofString(definition.bytes());
         }
-        return memory + ROLLOUT_MEMBER_BYTES * definition.number("number of members", 1 << 20);
+        for (long members = definition.number("number of members", 1 << 20); members > 0; members--) {
+            memory += ROLLOUT_MEMBER_BYTES;
+            definition.origin();
+            definition.list(2, definition::number);
+        }
+        definition.list(2, definition::number);
+        if (definition.hasMore()) {
+            for (long skipped = definition.number(); skipped > 0; skipped--) {
+                definition.number();
+                memory += ofRolloutKey(definition.entry());
+            }
+            for (long groups = definition.number(); groups > 0; groups--) {
+                memory += ofString(definition.bytes());
+            }
+        }
+        return memory;
+    }
+
+    private static long ofRolloutKey(KeyEntry base) {
+        return ROLLOUT_KEY_BYTES
+                + base.key().length()
+                + base.otherWriters() * KeyEntry.WRITER_BYTES
+                + KeyEntry.memory(base.value())
+                + base.attributes().bytes().length;
     }
 }

@@ -109,6 +109,12 @@ final class Rollout {
                 entry.attributes().with(item.attributes()).withRank(finalRank(item)));
     }
 
+    /// See [RolloutProgress#values].
+    List<KeyEntry> requestedValues() {
+        return definition.withSkipped(
+                staged, same -> stagedEntry(new RolloutDefinition.Item(same, same.value(), Attributes.NONE)));
+    }
+
     Rank finalRank(RolloutDefinition.Item item) {
         return Rank.of(item.base()).finalWrite(id);
     }

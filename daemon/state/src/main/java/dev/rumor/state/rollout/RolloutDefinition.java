@@ -16,6 +16,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// concerns the users follows them.
 ///
 /// @param targets in the order of their stages
+/// @param skipped the stable entries that already had the requested values, by their index in the request. Only the
+///     status shows them
 /// @param coverage of each item, as known at the start
 @NullMarked
 record RolloutDefinition(
@@ -32,6 +38,7 @@ record RolloutDefinition(
         List<Target> targets,
         Duration soak,
         int tolerated,
+        SortedMap<Integer, KeyEntry> skipped,
         List<Coverage> coverage,
         List<String> services,
         @Nullable Deployment deployment) {
@@ -82,6 +89,7 @@ record RolloutDefinition(
                 targets,
                 soak,
                 tolerated,
+                new TreeMap<>(),
                 Collections.nCopies(items.size(), Coverage.UNKNOWN),
                 List.of(),
                 null);
@@ -89,6 +97,19 @@ record RolloutDefinition(
 
     List<String> keys() {
         return items.stream().map(Item::key).toList();
+    }
+
+    /// The keys whose values this definition contains.
+    List<String> requestedKeys() {
+        return Stream.concat(keys().stream(), skipped.values().stream().map(KeyEntry::key))
+                .toList();
+    }
+
+    /// Inserts an element for each skipped key into a list that has one for each item.
+    <T> List<T> withSkipped(List<T> ofItems, Function<KeyEntry, T> element) {
+        List<T> all = new ArrayList<>(ofItems);
+        skipped.forEach((index, entry) -> all.add(index, element.apply(entry)));
+        return all;
     }
 
     /// The items of the final write. A definition has unchanged items only if it has no others.
@@ -111,6 +132,7 @@ record RolloutDefinition(
     }
 
     private void encodeUsers(Encoder encoder) {
+        encoder.list(skipped.entrySet(), each -> encoder.number(each.getKey()).entry(each.getValue()));
         List<UserGroups> groups =
                 targets.stream().map(Target::groups).distinct().toList();
         encoder.list(groups, each -> encoder.bytes(each.bits().toByteArray()));
@@ -147,6 +169,10 @@ record RolloutDefinition(
     }
 
     private RolloutDefinition withUsers(Decoder decoder) throws InvalidStateException {
+        SortedMap<Integer, KeyEntry> equal = new TreeMap<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            equal.put((int) decoder.number("index of a key", items.size() + equal.size()), decoder.entry());
+        }
         List<UserGroups> groups = decoder.list(
                 decoder.number("number of groups", targets.size()),
                 () -> new UserGroups(BitSet.valueOf(decoder.bytes())));
@@ -166,7 +192,7 @@ record RolloutDefinition(
                         Duration.ofMillis(decoder.number("deadline", MAX_DEADLINE.toMillis())),
                         decoder.list(decoder.number("number of approvals", MAX_STAGES), () ->
                                 (int) decoder.number("stage", stages.size() - 1)));
-        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, known, named, rules);
+        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, equal, known, named, rules);
     }
 
     private static <T> T oneOf(List<T> values, String name, Decoder decoder) throws InvalidStateException {

@@ -117,7 +117,7 @@ public final class RolloutEngine {
             return List.of(key);
         }
         try {
-            return RolloutDefinition.decode(change.value()).keys();
+            return RolloutDefinition.decode(change.value()).requestedKeys();
         } catch (InvalidStateException invalid) {
             return List.of();
         }
@@ -126,7 +126,8 @@ public final class RolloutEngine {
     /// Whether the map still has an ended rollout of this key that a purge deletes.
     public boolean hasPurgedPlan(String key) {
         return index.all().stream()
-                .anyMatch(each -> each.cause() != null && each.keys.contains(key) && index.isPurged(each));
+                .anyMatch(each ->
+                        each.cause() != null && each.definition.requestedKeys().contains(key) && index.isPurged(each));
     }
 
     public StagedValues staged() {
@@ -165,8 +166,8 @@ public final class RolloutEngine {
     /// @param id new in the cluster: 1 to 40 letters, digits, `-` and `_`
     public Preparation start(String id, RolloutRequest request) {
         Preparation prepared = prepare(id, request);
-        if (prepared instanceof Preparation.Ready(StateRecord record)) {
-            starting.put(id, keysWithValues(record.changes().getFirst()));
+        if (prepared instanceof Preparation.Ready) {
+            starting.put(id, request.changes().stream().map(Draft::key).toList());
         }
         return prepared;
     }

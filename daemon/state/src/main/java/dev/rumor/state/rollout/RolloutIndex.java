@@ -124,7 +124,8 @@ final class RolloutIndex {
     }
 
     boolean isPurged(Rollout rollout) {
-        return rollout.keys.stream().anyMatch(key -> context.history().purges().covers(key, rollout.entry.timestamp()));
+        return rollout.definition.requestedKeys().stream()
+                .anyMatch(key -> context.history().purges().covers(key, rollout.entry.timestamp()));
     }
 
     private static WriteVersion endVersion(Rollout rollout) {

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +38,7 @@ final class RolloutPlanner {
     private final RolloutHost host;
     private final boolean changesNothing;
     private final List<Item> items;
+    private final SortedMap<Integer, KeyEntry> skipped = new TreeMap<>();
     private final EarlierFailures failures;
     private final RolloutUsers users;
     private final RolloutStages stages;
@@ -58,6 +61,8 @@ final class RolloutPlanner {
                 status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
         this.request = whole.only(kept, hasRoles ? whole.uses() : Collections.emptyMap());
         this.items = kept.stream().map(all::get).toList();
+        IntStream.range(0, all.size()).forEach(k -> skipped.put(k, all.get(k).base()));
+        kept.forEach(skipped::remove);
         this.failures = new EarlierFailures(items, ended);
         this.users = new RolloutUsers(request, status, host, failures);
         this.stages = new RolloutStages(request.stages(), users, failures, host);
@@ -84,6 +89,7 @@ final class RolloutPlanner {
                 stages.targets(),
                 request.soak(),
                 request.tolerated(),
+                skipped,
                 IntStream.range(0, items.size())
                         .mapToObj(k -> changesNothing ? Coverage.UNCHANGED : users.coverage(k))
                         .toList(),

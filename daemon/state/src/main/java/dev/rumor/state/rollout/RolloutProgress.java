@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A rollout as one member sees it.
 ///
 /// @param reason why the rollout is paused or has ended; can be empty
-/// @param values the staged entries, with the author, the message and the time of the start
+/// @param values an entry for each requested key, with the author, the message and the time of the start
 /// @param stage the index of the last stage that has begun
 /// @param hosts the selected members, in the order of their stages
 /// @param advancer the name of the member that begins the next stage

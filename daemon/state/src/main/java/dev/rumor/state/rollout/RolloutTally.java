@@ -320,7 +320,7 @@ final class RolloutTally {
                 rollout.id,
                 phase,
                 reason,
-                rollout.staged,
+                rollout.requestedValues(),
                 definition.stages(),
                 rollout.stage(),
                 hosts.stream()
@@ -330,7 +330,11 @@ final class RolloutTally {
                 rollout.tolerated(),
                 rollout.advancer(),
                 endEntry == null ? 0 : endEntry.wallMillis(),
-                IntStream.range(0, rollout.keys.size()).mapToObj(this::coverage).toList(),
+                definition.withSkipped(
+                        IntStream.range(0, rollout.keys.size())
+                                .mapToObj(this::coverage)
+                                .toList(),
+                        same -> Coverage.UNCHANGED),
                 definition.services(),
                 definition.deployment(),
                 phase.hasEnded() ? Outlook.ENDED : new Outlook(waitingFor(), awaitsApproval(), remaining()));

@@ -141,7 +141,7 @@ class RolloutUsersTest {
         assertThat(status().outlook().waitingFor()).startsWith("a read of k on b,");
         canary.isReading = true;
         assertEnds(Phase.COMPLETED);
-        assertThat(status().coverage()).containsExactly(Coverage.TESTED);
+        assertThat(status().coverage()).containsExactly(Coverage.UNCHANGED, Coverage.TESTED);
     }
 
     @Test
@@ -234,7 +234,7 @@ class RolloutUsersTest {
                 cluster.run(1);
             }
             assertEnds(Phase.COMPLETED);
-            assertThat(status().coverage()).containsExactly(Coverage.TESTED);
+            assertThat(status().coverage()).containsExactly(Coverage.UNCHANGED, Coverage.TESTED);
         }
     }
 
@@ -298,7 +298,7 @@ class RolloutUsersTest {
         deployment = new Deployment(true, Duration.ZERO, List.of());
         start("new");
         assertEnds(Phase.COMPLETED);
-        assertThat(status().coverage()).containsExactly(Coverage.UNTESTED);
+        assertThat(status().coverage()).containsExactly(Coverage.UNCHANGED, Coverage.UNTESTED);
     }
 
     @Test
@@ -306,7 +306,7 @@ class RolloutUsersTest {
         use(Use.NONE, "b", "c", "d");
         start("new");
         assertThat(status().phase()).isEqualTo(Phase.COMPLETED);
-        assertThat(status().coverage()).containsExactly(Coverage.UNUSED);
+        assertThat(status().coverage()).containsExactly(Coverage.UNCHANGED, Coverage.UNUSED);
         cluster.cut(starter);
         cluster.detect();
         uses.keySet().retainAll(List.of("f"));
