@@ -235,6 +235,7 @@ class RolloutClusterTest {
                     .join();
             until(() -> plain.catalogMembers().getFirst().checks().stream()
                     .anyMatch(each -> each.id().equals("web") && each.status() == CheckStatus.PASSING));
+            assertThat(plain.get("web")).as("the read makes it a user").isEmpty();
             // Without a soak time, only the wait for a new run of the check can stop the value.
             RolloutStatus started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO))
                     .join();

@@ -273,6 +273,7 @@ public final class Replica {
                 returning.leaveRequested(leave);
                 contact.saveOrigins();
             }
+            case Event.StopRequested _ -> rollouts.stopping();
             case Event.Stored stored -> pending.stored(stored);
             case Event.Disconnected(long link) -> {
                 catchUp.copier().unlinked(link);

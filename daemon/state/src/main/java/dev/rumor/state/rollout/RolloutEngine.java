@@ -79,6 +79,7 @@ public final class RolloutEngine {
 
     private StagedValues staged = StagedValues.NONE;
 
+    private boolean isStopping;
     private long alarm = Long.MAX_VALUE;
 
     /// 0 unless this member advances a rollout.
@@ -375,6 +376,11 @@ public final class RolloutEngine {
         }
     }
 
+    /// The node will close its links, which is no loss of contact.
+    public void stopping() {
+        isStopping = true;
+    }
+
     public void committed() {
         wakeAfter(0);
     }
@@ -480,7 +486,7 @@ public final class RolloutEngine {
         List<Rollout> running = index.running();
         collectNanos = 0;
         for (Rollout each : running) {
-            if (context.may(Phase.Action.READ)) { // a soak proves nothing while clients cannot read
+            if (context.may(Phase.Action.READ) && !isStopping) { // a soak proves nothing while clients cannot read
                 participant.proceed(each, index.all(), origin);
             }
             if (each.advancer().equals(origin.name())) {

@@ -2,10 +2,12 @@ package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -60,7 +62,10 @@ final class RolloutStages {
         if (!requested.equals(List.of("all"))) {
             insertUnlessEqual(unselected(failed), next(size, failed));
         }
-        if (!indexes.isEmpty() && next(size, failed).size() > canaries().size()) {
+        boolean addsUnknown = indexes.size() == requested.size() - 1
+                && unselected(ranked).stream().anyMatch(each -> each.role() == Role.UNKNOWN);
+        if (!indexes.isEmpty()
+                && (addsUnknown || next(size, failed).size() > canaries().size())) {
             insertUnlessEqual(canaries(), List.of());
         }
         add(stage, next(size, failed));
@@ -80,11 +85,27 @@ final class RolloutStages {
     private List<Target> canaries() {
         UserGroups lacking = UserGroups.union(counted.stream().map(Target::groups))
                 .without(UserGroups.union(selected.values().stream().map(Target::groups)));
+        UserGroups needed = lacking;
         List<Target> canaries = new ArrayList<>();
         for (Target each : counted) {
             if (each.groups().intersects(lacking)) {
                 canaries.add(each);
                 lacking = lacking.without(each.groups());
+            }
+        }
+        return withoutRedundant(canaries, needed);
+    }
+
+    /// Later canaries can cover all groups of an earlier one.
+    private static List<Target> withoutRedundant(List<Target> canaries, UserGroups needed) {
+        int[] members = new int[needed.bits().length()];
+        Function<Target, IntStream> groups =
+                each -> each.groups().bits().stream().filter(needed.bits()::get);
+        canaries.stream().flatMapToInt(groups).forEach(group -> members[group]++);
+        for (Target each : List.copyOf(canaries)) {
+            if (groups.apply(each).allMatch(group -> members[group] > 1)) {
+                groups.apply(each).forEach(group -> members[group]--);
+                canaries.remove(each);
             }
         }
         return canaries;

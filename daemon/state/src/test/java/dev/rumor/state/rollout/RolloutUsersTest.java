@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -284,6 +286,9 @@ class RolloutUsersTest {
     void a_clean_restart_repeats_the_soak_time() {
         start("new");
         cluster.run(3);
+        canary.occurred(new Event.StopRequested());
+        LongStream.rangeClosed(1, 6).forEach(link -> canary.occurred(new Event.Disconnected(link)));
+        canary.wake();
         canary.restart();
         cluster.run(4);
         assertThat(reachedBy("new")).containsExactly("b");

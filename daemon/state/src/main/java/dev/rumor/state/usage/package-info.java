@@ -1,0 +1,3 @@
+/// How members use keys.
+/// This package is internal and can change in any release.
+package dev.rumor.state.usage;
