@@ -102,12 +102,7 @@ public final class RoundTrip {
         switch (source) {
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
             case Request.Read read -> request.setRead(read(read));
-            case Request.Versions versions ->
-                request.setVersions(VersionsRequest.newBuilder()
-                        .setClient(versions.client())
-                        .setUser(versions.user())
-                        .setName(versions.identity().name())
-                        .setInspecting(versions.identity().isInspecting()));
+            case Request.Versions versions -> request.setVersions(versions(versions));
             case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
             case Request.Catalog catalog ->
                 request.setCatalog(CatalogRequest.newBuilder()
@@ -167,6 +162,14 @@ public final class RoundTrip {
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();
+    }
+
+    private static VersionsRequest.Builder versions(Request.Versions versions) {
+        return VersionsRequest.newBuilder()
+                .setClient(versions.client())
+                .setUser(versions.user())
+                .setName(versions.identity().name())
+                .setInspecting(versions.identity().isInspecting());
     }
 
     private static WatchRequest.Builder watch(Request.Watch watch) {
