@@ -115,7 +115,7 @@ class ArchitectureTest {
         compat     | compat client
         """)
     void aPackageDependsOnlyOnTheListedOnes(String name, String dependencies) {
-        String[] packages = Stream.of(dependencies.strip().split(" "))
+        String[] packages = Stream.of(dependencies.strip().split(" +"))
                 .map(each -> "dev.rumor." + each + "..")
                 .toArray(String[]::new);
         noClasses()

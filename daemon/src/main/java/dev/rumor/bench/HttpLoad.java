@@ -38,10 +38,16 @@ public final class HttpLoad {
     public static Result get(KeyServer server, String key, String value, int clients, Duration duration)
             throws IOException {
         String request = server.getRequest(key);
+        return get(server, () -> request, value, clients, duration);
+    }
+
+    /// @param requests returns the whole text of the next request
+    public static Result get(KeyServer server, Supplier<String> requests, String value, int clients, Duration duration)
+            throws IOException {
         Client reader = new Client() {
             @Override
             public String nextRequest() {
-                return request;
+                return requests.get();
             }
 
             @Override

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
             SlowMembersTrial.class,
             MemoryTrial.class,
             ModelComparison.class,
-            HttpReadersTrial.class
+            HttpReadersTrial.class,
+            UsageCostTrial.class
         })
 public final class TrialMain implements Runnable {
 

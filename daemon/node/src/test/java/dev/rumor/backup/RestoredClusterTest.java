@@ -94,6 +94,18 @@ class RestoredClusterTest extends BackupNodes {
     }
 
     @Test
+    void aRestoredMemberDoesNotKnowTheEarlierUsersOfItsKeys() throws IOException {
+        Rumor old = start("old", "old");
+        set(old, "a", "1");
+
+        Rumor restored = startRestored(backup(old), "new");
+
+        assertThat(session(old, "admin").usage("a", false).join().isComplete()).isTrue();
+        assertThat(session(restored, "admin").usage("a", false).join().isComplete())
+                .isFalse();
+    }
+
+    @Test
     void keysAndHistoryAreTheSameAndRevertWorksAfterARestart() throws IOException {
         Rumor old = start("n1", "old");
         set(old, "rate", "100", "oops");
