@@ -63,25 +63,4 @@ public interface Rollouts {
 
     /// Like [#awaitChange], until the rollout has ended.
     CompletableFuture<RolloutReport> awaitEnd(String id);
-
-    /// Makes the command of a watcher a gate of this member, for the keys with this prefix that the client may get.
-    /// Needs the right to watch the prefix. The future is complete when this method returns.
-    ///
-    /// @param name describes the command in the reason of a failure
-    CompletableFuture<Gate> openGate(String prefix, String name);
-
-    /// The member is healthy only after the command has succeeded with the staged values. Any thread can call these
-    /// methods.
-    interface Gate {
-
-        /// The watcher has applied all changes up to the cursor of a `Live` event. An invalid cursor proves
-        /// nothing.
-        void succeeded(String cursor);
-
-        /// Fails the rollouts whose staged values the watcher had at this cursor.
-        void failed(String cursor, String reason);
-
-        /// The watcher has ended. During the soak time, this is a failure unless it returns within seconds.
-        void close();
-    }
 }

@@ -214,14 +214,6 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return session.start(answer -> whenReady(answer, () -> monitor.await(answer, () -> answer.run(check))));
     }
 
-    @Override
-    public CompletableFuture<Gate> openGate(String prefix, String name) {
-        return session.start(answer -> {
-            Checks.allow(client.rights().watchDenial(prefix));
-            answer.succeeded(parts.rollouts().openGate(prefix, name, client));
-        });
-    }
-
     RolloutView view(RolloutProgress rollout) {
         return new RolloutView(rollout, client.rights(), parts.keys().history());
     }

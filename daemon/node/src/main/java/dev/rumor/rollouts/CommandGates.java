@@ -2,7 +2,6 @@ package dev.rumor.rollouts;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.NodeException;
-import dev.rumor.api.Rollouts;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
@@ -155,7 +154,7 @@ public final class CommandGates {
         return ShortText.first(text, MAX_TEXT_CHARACTERS);
     }
 
-    private final class Command implements Rollouts.Gate, WatcherGate {
+    private final class Command implements WatcherGate {
 
         private final Watcher watcher;
         private final String name;
@@ -255,11 +254,6 @@ public final class CommandGates {
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
                 lastFailure = Optional.of(new Failure(shorten(reason), lines, marks, nanos.getAsLong()));
             });
-        }
-
-        @Override
-        public void failed(String cursor, String reason) {
-            failed(cursor, reason, "");
         }
 
         @Override

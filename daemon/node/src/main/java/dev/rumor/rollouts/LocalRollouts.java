@@ -1,8 +1,6 @@
 package dev.rumor.rollouts;
 
 import dev.rumor.api.Catalog;
-import dev.rumor.api.Principal;
-import dev.rumor.api.Rollouts;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.net.Loops;
@@ -120,12 +118,6 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     public CommandGates commands() {
         return commands;
-    }
-
-    /// See [Rollouts#openGate]. Any thread can call this method.
-    public Rollouts.Gate openGate(String prefix, String program, Principal client) {
-        return (Rollouts.Gate)
-                commands.open(new CommandGates.Watcher("anonymous", prefix, program, false), client::rights);
     }
 
     /// Runs on any thread.

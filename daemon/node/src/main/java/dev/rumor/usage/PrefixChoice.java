@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,29 +12,30 @@ import java.util.TreeMap;
 /// become `users/`, while `teams/a/port` and `teams/c/port` of the same client do not make it a user of `teams/b/`.
 final class PrefixChoice {
 
-    /// @param prefix the longest text with which all these names begin
-    private record Folder(Interest prefix, int branches) {
-        Folder merge(Folder other) {
-            return new Folder(common(prefix, other.prefix), branches + other.branches);
-        }
-    }
-
     private PrefixChoice() {}
 
     /// Each result covers at least two of the interests. The best one is the first.
     static List<Interest> candidates(List<Interest> sorted) {
-        Map<Interest, Folder> folders = new TreeMap<>();
+        Map<Interest, List<Interest>> branches = new TreeMap<>();
         for (int k = 1; k < sorted.size(); k++) {
             if (sorted.get(k - 1).client().equals(sorted.get(k).client())) {
                 Interest prefix = common(sorted.get(k - 1), sorted.get(k));
-                // The empty prefix covers the keys of every team, so it is the last resort.
-                folders.merge(folderOf(prefix), new Folder(prefix, prefix.key().isEmpty() ? 0 : 1), Folder::merge);
+                branches.computeIfAbsent(folderOf(prefix), any -> new ArrayList<>())
+                        .add(prefix);
             }
         }
-        return folders.values().stream()
-                .sorted(Comparator.comparingInt(Folder::branches).reversed())
-                .map(Folder::prefix)
+        // The empty prefix covers the keys of every team, so it is the last resort.
+        return branches.values().stream()
+                .sorted(Comparator.comparingInt(
+                        folder -> folder.getFirst().key().isEmpty() ? 0 : -folder.size()))
+                .map(PrefixChoice::coverMost)
                 .toList();
+    }
+
+    /// A few other names in the folder must not widen the prefix.
+    private static Interest coverMost(List<Interest> branches) {
+        int outliers = branches.size() / 20;
+        return common(branches.get(outliers), branches.get(branches.size() - 1 - outliers));
     }
 
     /// Any punctuation ends a folder. Without one, the first character takes its place.

@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
+import dev.rumor.api.WatcherGate;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
@@ -269,14 +270,14 @@ class RolloutClusterTest {
     @Test
     void onlyTheResultOfACommandForTheStagedValueCounts() {
         Session session = session(canary, "get x/");
-        Rollouts.Gate gate = session.rollouts().openGate("x/", "reload").join();
+        WatcherGate gate = session.openGate("x/", "reload", false).join();
         String early = new Copy().resume(session, "x/").cursor;
         String bad = stage(plan(set("x/a", "new")).soak(Duration.ZERO));
-        gate.failed(new Copy().resume(session, "x/").cursor, "exit code 3");
+        gate.failed(new Copy().resume(session, "x/").cursor, "exit code 3", "");
         assertThat(plain.awaitRollout(bad).join().reason()).contains("the command 'reload' failed: exit code 3");
 
         String good = stage(plan(set("x/a", "new")).soak(Duration.ZERO));
-        gate.failed(early, "exit code 4");
+        gate.failed(early, "exit code 4", "");
         gate.succeeded(new Copy().resume(session, "x/").cursor);
         assertThat(plain.awaitRollout(good).join().state()).isEqualTo(State.COMPLETED);
         gate.close();
@@ -296,7 +297,7 @@ class RolloutClusterTest {
         List.of(partial.abort(id, ""), partial.resume(id, ""), partial.promote(id, ""))
                 .forEach(each -> assertFails(each, ErrorCode.DENIED, "all its keys"));
         assertFails(stranger.status(id), ErrorCode.NOT_KNOWN, id);
-        assertFails(stranger.openGate("s/", "reload"), ErrorCode.DENIED, "s/");
+        assertFails(session(plain, "get other").openGate("s/", "reload", false), ErrorCode.DENIED, "s/");
         assertThat(stranger.list().join()).isEmpty();
         CompletableFuture<RolloutReport> next = partial.awaitChange(report);
         write(set("s/secret", "fix"));
@@ -317,9 +318,9 @@ class RolloutClusterTest {
     @Test
     void theReasonOfAWatcherCannotRevealAnotherKey() {
         Session session = session(canary, "admin");
-        Rollouts.Gate gate = session.rollouts().openGate("o/", "reload").join();
+        WatcherGate gate = session.openGate("o/", "reload", false).join();
         String id = stage(plan(set("o/command", "new")));
-        gate.failed(new Copy().resume(session, "o/").cursor, QUOTE);
+        gate.failed(new Copy().resume(session, "o/").cursor, QUOTE, "");
         plain.awaitRollout(id).join();
         assertHidesQuote(id, "canary: the command 'reload' failed");
         gate.close();

@@ -54,7 +54,7 @@ class RolloutRestartTest {
         until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, 3)));
         until(() -> plain.catalogMembers().getFirst().tags().containsKey("canary"));
         // This gate never reports, so the second stage does not end.
-        session(plain, "admin").rollouts().openGate("healthy", "reload").join();
+        session(plain, "admin").openGate("healthy", "reload", false).join();
         String healthy = plain.startRollout(plan(set("healthy", "new")).soak(Duration.ZERO))
                 .join()
                 .id();

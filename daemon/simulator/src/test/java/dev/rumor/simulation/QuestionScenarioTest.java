@@ -38,7 +38,9 @@ class QuestionScenarioTest implements SimulationObserver {
                 .withZones(Zones.of(5, Delay.uniform(Duration.ofMillis(40), Duration.ofMillis(50)))));
 
         List<Asked> all = List.of(ask(0), ask(500), ask(999), ask(999));
-        simulation.run(Duration.ofSeconds(2));
+        for (int step = 0; step < 20 && all.stream().anyMatch(each -> each.time == null); step++) {
+            simulation.run(Duration.ofMillis(100));
+        }
 
         for (Asked each : all) {
             System.out.println("a question to 1,000 members took " + each.time);
@@ -77,7 +79,7 @@ class QuestionScenarioTest implements SimulationObserver {
     private void start(SimulationOptions options) {
         simulation = new Simulation(options);
         simulation.start();
-        simulation.run(Duration.ofSeconds(3));
+        simulation.run(Duration.ofSeconds(1));
         for (int k = 0; k < options.hosts(); k++) {
             MemberQueries member = new MemberQueries(new Host(simulation.host(k)));
             member.serve(Question.Topic.USES, (question, reply) -> reply.accept(new byte[100]));
