@@ -131,8 +131,10 @@ class DashboardIT {
         return node.host().security().orElseThrow().localToken();
     }
 
-    private static KeyWatch startWatcher(Rumor node) {
-        ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.local(List.of(admin(node))));
+    private KeyWatch startWatcher(Rumor node) throws IOException {
+        Path token = Files.writeString(
+                Files.createTempFile(directory, "admin", ".token"), admin(node).encode());
+        ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.token(token));
         KeyWatch watch = KeyWatch.openGate("web/", "<u>reload</u>", List.of(node.address()), options, line -> {});
         Thread.ofPlatform().daemon().start(() -> applyChanges(watch));
         return watch;
