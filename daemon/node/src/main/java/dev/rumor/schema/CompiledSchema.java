@@ -7,6 +7,9 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.DefaultDialectRegistry;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.keyword.AnnotationKeyword;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressions;
@@ -96,7 +99,15 @@ final class CompiledSchema {
         return SchemaRegistry.withDefaultDialect(
                 DRAFT,
                 builder -> builder.schemaRegistryConfig(config)
+                        .dialectRegistry(CompiledSchema::dialect)
                         .schemaLoader(loader -> loader.allow(CompiledSchema::requireDraft)));
+    }
+
+    /// By default, the library logs each unknown keyword, and keeps its name forever.
+    private static Dialect dialect(String id, SchemaRegistry registry) {
+        return Dialect.builder(new DefaultDialectRegistry().getDialect(id, registry))
+                .unknownKeywordFactory((name, context) -> new AnnotationKeyword(name))
+                .build();
     }
 
     private static boolean requireDraft(AbsoluteIri reference) {

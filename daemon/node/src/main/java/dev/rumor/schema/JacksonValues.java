@@ -28,8 +28,9 @@ final class JacksonValues {
             .build();
 
     /// The parts of a message that concern the settings of Jackson.
-    private static final Pattern ADVICE = Pattern.compile(
-            " \\((start marker at|for \\w+ starting at|not recognized as one|consider enabling).*|: enable `.*|, from `[^`]*`");
+    private static final Pattern ADVICE =
+            Pattern.compile(" \\((start marker at|for \\w+ starting at|not recognized as one|consider enabling).*"
+                    + "|: enable `.*|, from `[^`]*`");
 
     /// A check of the syntax of JSON does not load these classes.
     private static final class Mappers {
@@ -92,7 +93,9 @@ final class JacksonValues {
 
     private static String describe(String format, JacksonException failure) {
         return "invalid " + format + ": "
-                + ADVICE.matcher(failure.getOriginalMessage()).replaceAll("");
+                + ADVICE.matcher(failure.getOriginalMessage())
+                        .replaceAll("")
+                        .replace("Unknown token", "unexpected text; a string needs quotes");
     }
 
     private static InvalidValueException invalid(TokenStreamLocation place, String problem) {

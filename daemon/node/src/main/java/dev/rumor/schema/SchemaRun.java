@@ -29,7 +29,7 @@ final class SchemaRun extends ExecutionContext {
             .locale(Locale.ROOT)
             .formatAssertionsEnabled(false)
             .maxEvaluationDepth(5 * ValueSyntax.MAX_DEPTH)
-            .maxEvaluationSteps(10L * ValueSyntax.MAX_ELEMENTS)
+            .maxEvaluationSteps(20 * ValueSyntax.MAX_ELEMENTS)
             .build();
 
     private SchemaRun() {

@@ -22,8 +22,8 @@ enum ValueSyntax {
     static final int MAX_DEPTH = 200;
     static final int MAX_DIGITS = 1_000;
 
-    /// Limits the memory of a parsed value, which can be a hundred times the size of its text.
-    static final int MAX_ELEMENTS = 200_000;
+    /// Limits the memory of a parsed value, which needs up to 400 bytes for an element, to a tenth of the heap.
+    static final long MAX_ELEMENTS = Math.min(200_000, Runtime.getRuntime().maxMemory() / 4_000);
 
     private static final Pattern DECIMAL = Pattern.compile("\\s*+([-+]?\\d++(\\.\\d++)?([eE][-+]?\\d++)?\\s*+)?");
 
@@ -57,6 +57,20 @@ enum ValueSyntax {
 
     /// Returns at least one document. Only YAML can have several.
     List<JsonNode> parse(String text) {
+        try {
+            return documents(text);
+        } catch (InvalidValueException e) {
+            // Text from a web page can have this invisible character.
+            int space = text.indexOf('\u00a0');
+            throw space < 0
+                    ? e
+                    : new InvalidValueException(e.problem() + "; "
+                            + InvalidValueException.after(text.substring(0, space), "a no-break space counts as text")
+                                    .problem());
+        }
+    }
+
+    private List<JsonNode> documents(String text) {
         return switch (this) {
             case JSON, NUMBER -> List.of(JacksonValues.parseJson(text));
             case YAML -> YamlValues.parse(text);

@@ -81,6 +81,7 @@ class RuleSetTest {
         json   | {"//": 1,¶ "//": [1e999999999]}¶
         yaml   | ---¶a: !Ref b¶---¶- !custom {x: 1}¶---¶
         yaml   | a: &a {x: 1}¶b:¶  <<: *a¶  x: 😀¶? [1, 2]¶: .inf
+        yaml   | a:\t"b"\t# tabs¶\t¶c: 1
         yaml   | ¶# only a comment
         toml   | [a]¶when = 1979-05-27T07:32:00Z¶[[b]]¶c = inf
         toml   | ¶
@@ -134,6 +135,7 @@ class RuleSetTest {
         k      | {"port": 1e999999999}       | at /port: a number must be between
         k.yaml | a: &a {port: 0x10}¶<<: *a   | ok
         k.yaml | port: 1¶---¶port: "1"       | in document 2 at /port: string found, integer expected
+        k.toml | port =\2401                 | column 7: a no-break space
         k.toml | port = 80                   | ok
         k.toml | port = 1_000                | at /port: must have a maximum
         k.toml | port = 1e999999999          | at /port: a number must be between
@@ -162,7 +164,7 @@ class RuleSetTest {
 
     @Test
     void allMatchingRulesApply() {
-        SchemaRule[] rules = {schema("maximum: 5"), SchemaRule.ofFormat("k", "number")};
+        SchemaRule[] rules = {schema("{'maximum': 5, 'remarks': 'ignored'}"), SchemaRule.ofFormat("k", "number")};
         assertThat(check("k", "5", rules)).isEqualTo("ok");
         assertThat(check("k", "6", rules)).contains("the rule '*'");
         assertThat(check("k", "true", rules)).contains("the rule 'k'");
