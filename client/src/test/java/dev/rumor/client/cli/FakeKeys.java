@@ -16,6 +16,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.WriteReply;
@@ -69,6 +70,10 @@ public final class FakeKeys {
     public FakeKeys(FakeDaemon daemon) {
         daemon.on(WATCH, this::watch);
         daemon.on(WRITE, this::write);
+        daemon.on(
+                ClientRequest.AskedCase.HISTORY,
+                (request, connection) -> connection.reply(
+                        request, ClientReply.newBuilder().setHistory(HistoryReply.getDefaultInstance())));
         daemon.on(
                 STATUS,
                 (request, connection) -> connection.reply(

@@ -4,6 +4,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class ApplyOptions {
     private String command;
     private Duration spread;
     private int maxFailures;
+    private boolean sharesOutput;
     private final AccessOptions access = new AccessOptions();
     private volatile KeyStateReader reader;
 
@@ -63,6 +65,11 @@ final class ApplyOptions {
                                         + "previous files, and end the rollout of the change."),
                         text -> text,
                         text -> command = text)
+                .flag(
+                        "--share-output",
+                        "Show the last lines of a failed command in 'rumor usage' to each client that may get all "
+                                + "keys of PREFIX. Default: only to admins.",
+                        on -> sharesOutput = on)
                 .option(timeouts)
                 .option(retry)
                 .option(
@@ -92,6 +99,10 @@ final class ApplyOptions {
         return directory != null || command != null;
     }
 
+    boolean sharesOutput() {
+        return sharesOutput;
+    }
+
     /// Empty without a command.
     Optional<String> gateName() {
         return Optional.ofNullable(command).map(CommandGate::name);
@@ -104,6 +115,8 @@ final class ApplyOptions {
             problem = "--from and --json cannot be combined with --write and --exec";
         } else if (!areUsed() && (spread != null || maxFailures > 0)) {
             problem = "--spread and --halt-on-failure need --write or --exec";
+        } else if (sharesOutput && command == null) {
+            problem = "--share-output needs --exec";
         } else if (directory == null && access.areUsed()) {
             problem = "--mode and --owner need --write";
         } else if (maxFailures > 0 && (HostResults.KEYS.startsWith(prefix) || prefix.startsWith(HostResults.KEYS))) {
@@ -126,7 +139,7 @@ final class ApplyOptions {
             String prefix,
             NodeOptions node,
             Function<String, KeyStateReader> start,
-            BiConsumer<KeyState, Optional<String>> gate,
+            BiConsumer<KeyState, Optional<Failure>> gate,
             Stdio stdio) {
         try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError);
                 HostResults results = maxFailures == 0
@@ -143,6 +156,7 @@ final class ApplyOptions {
                     files == null ? new ChangeTarget.Memory() : files,
                     Optional.ofNullable(command).map(text -> command(text, prefix, node)),
                     Optional.ofNullable(results),
+                    RevertedKeys.withHistory(node::connect, stdio::printError),
                     stdio);
             applier.run(reader, this::awaitTurn, retry.getValue() != null, gate);
         } catch (IOException e) {

@@ -2,6 +2,8 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.watch.ChangeCommand.FailedException;
+import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +26,11 @@ final class ChangeApplier {
     private final Optional<HostResults> results;
     private final Stdio stdio;
     private final InstanceFallback fallback;
+    private final RevertedKeys reverts;
+    private final PastAttempts past;
+
+    /// Empty without files.
+    private final Optional<RevertRepair> repair;
 
     /// The published result of the current change; empty before the first attempt.
     private String published = "";
@@ -34,15 +41,25 @@ final class ChangeApplier {
     /// Whether the current state withdraws a staged value. The target forgets this after the first attempt.
     private boolean isReturn;
 
-    /// The changed keys of the last command, if it has failed.
-    private SortedSet<String> failedKeys = Collections.emptySortedSet();
+    /// The last lines of the command, if it has failed in the current attempt.
+    private String output = "";
 
     /// @param results empty to ignore the results of other hosts
-    ChangeApplier(ChangeTarget target, Optional<ChangeCommand> command, Optional<HostResults> results, Stdio stdio) {
+    ChangeApplier(
+            ChangeTarget target,
+            Optional<ChangeCommand> command,
+            Optional<HostResults> results,
+            RevertedKeys reverts,
+            Stdio stdio) {
         this.target = target;
         this.command = command;
         this.results = results;
         this.stdio = stdio;
+        this.reverts = reverts;
+        this.past = target.pastAttempts();
+        this.repair = target instanceof KeyFiles files
+                ? Optional.of(new RevertRepair(files, command, reverts, stdio::printError))
+                : Optional.empty();
         this.fallback = new InstanceFallback(this::applyPart, HostLookups::unresolved, stdio::printError);
     }
 
@@ -51,7 +68,7 @@ final class ChangeApplier {
     /// @param delay waits before each change
     /// @param retries whether to repeat a change that was not applied completely
     /// @param gate receives each attempt, with the reason if it has failed
-    void run(KeyStateReader reader, Runnable delay, boolean retries, BiConsumer<KeyState, Optional<String>> gate)
+    void run(KeyStateReader reader, Runnable delay, boolean retries, BiConsumer<KeyState, Optional<Failure>> gate)
             throws IOException {
         KeyState last = null;
         Optional<Duration> pause = Optional.empty();
@@ -77,7 +94,7 @@ final class ChangeApplier {
                     ? fallBack(next.instances(), reader)
                     : InstanceFallback.Result.NONE;
             if (part.isApplied()) {
-                failedKeys = Collections.emptySortedSet();
+                past.clearFailures();
                 result = success() + without(part.omitted(), "rejected instance", "rejected instances");
             }
             boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
@@ -85,7 +102,7 @@ final class ChangeApplier {
                     ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                     : Optional.empty();
             awaitsNames = part.needsRetry() && !(retries && !isComplete);
-            gate.accept(next, isComplete ? Optional.empty() : Optional.of(reason(result)));
+            gate.accept(next, isComplete ? Optional.empty() : Optional.of(new Failure(reason(result), output)));
             report(next.id(), result, awaitsNames ? Optional.empty() : pause);
         }
     }
@@ -104,7 +121,7 @@ final class ChangeApplier {
 
     private InstanceFallback.Result fallBack(InstanceList list, KeyStateReader reader) throws IOException {
         Optional<String> file =
-                list.lines().isEmpty() || failedKeys.isEmpty() ? Optional.empty() : target.goodText(list.key());
+                list.lines().isEmpty() || past.failedKeys.isEmpty() ? Optional.empty() : target.goodText(list.key());
         return file.isEmpty() ? InstanceFallback.Result.NONE : fallback.apply(list, file.get(), reader::hasNewer);
     }
 
@@ -113,8 +130,8 @@ final class ChangeApplier {
         try {
             target.prepare(KeyState.of(part));
             target.write();
-            command.orElseThrow().run(failedKeys, stdio::printError);
-        } catch (IOException | RumorException e) {
+            command.orElseThrow().run(past.failedKeys, stdio::printError);
+        } catch (FailedException | IOException | RumorException e) {
             target.restore();
             return false;
         }
@@ -153,36 +170,77 @@ final class ChangeApplier {
 
     /// Returns the result for [HostResults#publish].
     private String change(KeyState next) throws IOException {
-        // A command that has failed with a staged value or with other instances may have stopped its program.
-        boolean mustRepair = (isWithdrawal(next) || !next.instances().lines().isEmpty()) && !failedKeys.isEmpty();
+        output = "";
         try {
-            if (!target.prepare(next) && !target.isUncertain() && !mustRepair) {
-                return success();
-            }
-            Optional<String> reasonToHalt = published.equals(HostResults.OK) || isWithdrawal(next)
-                    ? Optional.empty()
-                    : results.flatMap(all -> all.reasonToHalt(next.id()));
-            if (reasonToHalt.isPresent()) {
-                target.repair();
-                runForReturnedKeys();
-                return HostResults.HALTED + reasonToHalt.get();
-            }
-            SortedSet<String> changed = new TreeSet<>(target.write());
-            if (mustRepair) {
-                changed.addAll(failedKeys);
-            }
-            if (command.isPresent() && (!changed.isEmpty() || target.isUncertain())) {
-                failedKeys = changed;
-                command.get().run(changed, stdio::printError);
-                failedKeys = Collections.emptySortedSet();
-            }
+            return attempt(next);
         } catch (IOException | RumorException e) {
             target.restore();
             runForReturnedKeys();
             return HostResults.FAILED + message(e);
         }
+    }
+
+    private String attempt(KeyState next) throws IOException {
+        boolean mustRepair = mustRepair(next);
+        if (!target.prepare(next) && !target.isUncertain() && !mustRepair) {
+            return success();
+        }
+        Optional<String> reasonToHalt = published.equals(HostResults.OK) || isWithdrawal(next)
+                ? Optional.empty()
+                : results.flatMap(all -> all.reasonToHalt(next.id()));
+        if (reasonToHalt.isEmpty()) {
+            return apply(next, mustRepair);
+        }
+        // A host whose program is down fails with any files, which must not prevent the repair of other hosts.
+        boolean allowsReverts = results.flatMap(all -> all.reasonToHalt(next.id(), RevertRepair.REFUSED))
+                .isEmpty();
+        if (allowsReverts && repair.isPresent() && repair.get().hasOnlyReverts(next)) {
+            return apply(next, mustRepair);
+        }
+        target.repair();
+        runForReturnedKeys();
+        return HostResults.HALTED + reasonToHalt.get() + (allowsReverts ? applyReverts(next) : "");
+    }
+
+    /// A failed command may have stopped its program, so it runs again when the cause of the failure is taken back.
+    private boolean mustRepair(KeyState next) {
+        return !past.failedKeys.isEmpty()
+                && (isWithdrawal(next)
+                        || !next.instances().lines().isEmpty()
+                        || !reverts.among(past.failedKeys, next).isEmpty());
+    }
+
+    private String apply(KeyState next, boolean mustRepair) throws IOException {
+        SortedSet<String> changed = new TreeSet<>(target.write());
+        if (mustRepair) {
+            changed.addAll(past.failedKeys);
+        }
+        if (command.isPresent() && (!changed.isEmpty() || target.isUncertain())) {
+            past.failedKeys.clear();
+            past.failedKeys.addAll(changed);
+            try {
+                command.get().run(changed, stdio::printError);
+            } catch (FailedException e) {
+                return recover(next, e);
+            }
+            past.clearFailures();
+        }
         target.commit();
         return success();
+    }
+
+    private String recover(KeyState next, FailedException failure) throws IOException {
+        output = failure.lastLines;
+        target.restore();
+        String outcome = applyReverts(next);
+        if (outcome.isEmpty()) {
+            runForReturnedKeys();
+        }
+        return HostResults.FAILED + failure.getMessage() + outcome;
+    }
+
+    private String applyReverts(KeyState next) throws IOException {
+        return repair.isPresent() ? repair.get().apply(next) : "";
     }
 
     /// The program must leave a withdrawn value, also if the change that should replace this value is not applied.
@@ -194,7 +252,7 @@ final class ChangeApplier {
         try {
             command.get().run(keys, stdio::printError);
             target.confirmReturn();
-        } catch (IOException | RumorException e) {
+        } catch (FailedException | IOException | RumorException e) {
             stdio.printError("restored the files from before the rollout, but " + message(e));
         }
     }

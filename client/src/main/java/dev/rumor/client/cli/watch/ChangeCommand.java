@@ -4,9 +4,11 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -31,38 +33,59 @@ record ChangeCommand(
     /// Linux limits each environment variable to 128 KiB.
     private static final int MAX_VARIABLE_BYTES = 100_000;
 
+    /// The longest waits for the end of the output. After a success, the wait only keeps the log in order.
+    private static final Duration OUTPUT_AFTER_FAILURE = Duration.ofSeconds(2);
+
+    private static final Duration OUTPUT_AFTER_SUCCESS = Duration.ofMillis(100);
+
+    /// The command has run, and has failed or exceeded the timeout.
+    static final class FailedException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final String lastLines;
+
+        FailedException(String reason, String lastLines) {
+            super(reason);
+            this.lastLines = lastLines;
+        }
+    }
+
     /// Runs the command and waits for its end.
-    ///
-    /// @throws RumorException if the command fails or exceeds the timeout
-    void run(SortedSet<String> changedKeys, Consumer<String> log) throws IOException {
+    void run(SortedSet<String> changedKeys, Consumer<String> log) throws IOException, FailedException {
         String changed = String.join("\n", changedKeys);
         boolean fits = changed.getBytes(StandardCharsets.UTF_8).length <= MAX_VARIABLE_BYTES;
         Map<String, String> environment = new HashMap<>(connection);
         environment.put("RUMOR_PREFIX", prefix);
         environment.put("RUMOR_CHANGED", fits && !changed.contains("\0") ? changed : "");
-        try (GuardedProcess process = GuardedProcess.start(text, environment)) {
-            await(process, log);
-            if (process.exitCode() != 0) {
-                throw RumorException.failed("the command ended with exit code " + process.exitCode());
+        try (CommandOutput output = new CommandOutput(Path.of(System.getProperty("java.io.tmpdir")))) {
+            Optional<String> failure;
+            try (GuardedProcess process = GuardedProcess.start(text, environment, output)) {
+                failure = await(process, log);
             }
+            if (failure.isPresent()) {
+                throw new FailedException(failure.get(), output.await(OUTPUT_AFTER_FAILURE));
+            }
+            output.await(OUTPUT_AFTER_SUCCESS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RumorException.failed("interrupted while waiting for the command");
         }
     }
 
-    private void await(GuardedProcess process, Consumer<String> log) throws InterruptedException {
+    /// Returns the reason of a failure.
+    private Optional<String> await(GuardedProcess process, Consumer<String> log) throws InterruptedException {
         Duration waited = Duration.ZERO;
         while (true) {
             Duration warning = waited.isZero() ? firstWarning : waited.multipliedBy(2);
             Duration until = timeout != null && timeout.compareTo(warning) < 0 ? timeout : warning;
             if (process.waitFor(until.minus(waited))) {
-                return;
+                int code = process.exitCode();
+                return code == 0 ? Optional.empty() : Optional.of("the command ended with exit code " + code);
             }
             waited = until;
             String time = Quantity.format(waited);
             if (waited.equals(timeout)) {
-                throw RumorException.failed("the command did not end within " + time + " (--exec-timeout)");
+                return Optional.of("the command did not end within " + time + " (--exec-timeout)");
             }
             log.accept("the command is still running after " + time + ", and later changes wait for it; "
                     + (timeout == null ? "--exec-timeout sets a limit" : "its limit is " + Quantity.format(timeout)));

@@ -17,6 +17,9 @@ interface ChangeTarget {
     /// programs on this host use.
     boolean isUncertain();
 
+    /// The caller updates the result. A target with files saves it at the end of each change.
+    PastAttempts pastAttempts();
+
     /// Chooses the state for [#write], and returns whether it would change anything.
     boolean prepare(KeyState next) throws IOException;
 
@@ -67,6 +70,12 @@ interface ChangeTarget {
         private SortedMap<String, byte[]> good = Collections.emptySortedMap();
         private SortedMap<String, byte[]> current = good;
         private boolean isUncertain = true;
+        private final PastAttempts attempts = new PastAttempts();
+
+        @Override
+        public PastAttempts pastAttempts() {
+            return attempts;
+        }
 
         @Override
         public boolean isUncertain() {

@@ -10,29 +10,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Reports the results of `watch --exec` to the node, for which the command is a gate of rollouts. A thread of its
-/// own sends them, because the node stops reading from a watcher that does not read.
+/// Reports each result of `watch --exec` to the node, for rollouts and for `rumor usage`. A thread of its own sends
+/// them, because the node stops reading from a watcher that does not read.
 ///
-/// Only the newest failure and the newest success wait. They include the earlier results: a result counts for the
+/// Only the newest failure and a later success wait. They include the earlier results: a result counts for the
 /// staged values of its cursor that the node still shows, and each later cursor names these values too.
 @NullMarked
 final class CommandGate implements AutoCloseable {
 
+    /// @param reason is stored on all members if it ends a rollout
+    /// @param output the last lines of the command, which can contain secrets
+    record Failure(String reason, String output) {}
+
     /// @param failure empty after a success
-    record Report(String cursor, Optional<String> failure) {}
+    record Report(String cursor, Optional<Failure> failure) {}
 
     private final Consumer<Report> node;
     private final ExecutorService sender = Executors.newSingleThreadExecutor();
     private @Nullable KeyState newest;
     private @Nullable KeyState attempted;
-    private Optional<String> failure = Optional.empty();
+    private Optional<Failure> failure = Optional.empty();
     private @Nullable Report unsentFailure;
     private @Nullable Report unsentSuccess;
 
     CommandGate(KeyWatch watch) {
         this(report -> report.failure()
                 .ifPresentOrElse(
-                        reason -> watch.reportFailure(report.cursor(), reason),
+                        failed -> watch.reportFailure(report.cursor(), failed.reason(), failed.output()),
                         () -> watch.reportSuccess(report.cursor())));
     }
 
@@ -55,19 +59,20 @@ final class CommandGate implements AutoCloseable {
         }
     }
 
-    /// @param result the reason of a failure; empty after a success
-    synchronized void finished(KeyState state, Optional<String> result) {
+    /// @param result empty after a success
+    synchronized void finished(KeyState state, Optional<Failure> result) {
         attempted = state;
         failure = result;
         send(newest != null && newest.repeats(state) ? newest.liveCursor() : state.liveCursor(), result);
     }
 
-    private void send(String cursor, Optional<String> result) {
+    private void send(String cursor, Optional<Failure> result) {
         if (unsentFailure == null && unsentSuccess == null && !sender.isShutdown()) {
             sender.execute(() -> takeUnsent().forEach(node));
         }
         if (result.isPresent()) {
             unsentFailure = new Report(cursor, result);
+            unsentSuccess = null;
         } else {
             unsentSuccess = new Report(cursor, result);
         }

@@ -51,6 +51,7 @@ final class FileJournal implements AutoCloseable {
     final Map<String, FileAccess> access = new HashMap<>();
 
     final StagedFiles staged;
+    final PastAttempts attempts = new PastAttempts();
 
     /// The cursor of the keys that the files were compared with, or an empty string.
     String cursor = "";
@@ -107,6 +108,7 @@ final class FileJournal implements AutoCloseable {
         try {
             if (Files.exists(own.resolve("last-good"))) {
                 loadFiles(Files.readAllLines(own.resolve("last-good")));
+                attempts.hasAppliedAny = !good.isEmpty();
             }
             if (Files.exists(own.resolve("notes"))) {
                 loadNotes(Files.readString(own.resolve("notes")));
@@ -147,6 +149,7 @@ final class FileJournal implements AutoCloseable {
                 planned.put(name.substring(PLANNED.length()), value);
             } else {
                 staged.load(name, value);
+                attempts.load(name, value);
             }
         }
     }
@@ -187,6 +190,7 @@ final class FileJournal implements AutoCloseable {
         access.forEach((path, each) -> notes.setProperty(ACCESS + path, each.encode()));
         planned.forEach((path, hash) -> notes.setProperty(PLANNED + path, hash));
         staged.saveTo(notes);
+        attempts.saveTo(notes);
         if (!notes.equals(savedNotes)) {
             StringWriter text = new StringWriter();
             notes.store(text, "Written by rumor watch.");

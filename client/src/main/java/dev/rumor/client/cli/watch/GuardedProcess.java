@@ -66,12 +66,11 @@ final class GuardedProcess implements AutoCloseable {
         shutdownHook = new Thread(this::endGuard, "rumor-stop-command");
     }
 
-    static GuardedProcess start(String text, Map<String, String> environment) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", START, "sh", text)
-                .redirectOutput(Redirect.INHERIT)
-                .redirectError(Redirect.INHERIT);
+    static GuardedProcess start(String text, Map<String, String> environment, CommandOutput output)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", START, "sh", text);
         builder.environment().putAll(environment);
-        Process command = builder.start();
+        Process command = output.start(builder);
         try (OutputStream permission = command.getOutputStream()) {
             String pid = String.valueOf(command.pid());
             Process guard = new ProcessBuilder("sh", "-c", START_GUARD, "sh", GUARD, "rumor-guard", pid)

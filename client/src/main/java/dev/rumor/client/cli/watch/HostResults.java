@@ -69,10 +69,16 @@ final class HostResults implements AutoCloseable {
     /// Returns a reason if the change has failed on too many other hosts. Waits until a node answers: without their
     /// results, a bad change could reach all hosts.
     Optional<String> reasonToHalt(String change) {
+        return reasonToHalt(change, "");
+    }
+
+    /// Counts only the failures that end with this text.
+    Optional<String> reasonToHalt(String change, String ending) {
         List<String> failed = call(RETRY_PAUSE, client -> {
             String own = resultPrefix + client.status().name();
             return client.list(resultPrefix).stream()
                     .filter(result -> result.text().orElse("").startsWith(change + " " + FAILED))
+                    .filter(result -> result.text().orElse("").endsWith(ending))
                     .map(KeyValue::key)
                     .filter(key -> !key.equals(own))
                     .map(key -> key.substring(resultPrefix.length()))

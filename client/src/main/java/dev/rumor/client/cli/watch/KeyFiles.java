@@ -124,6 +124,11 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     }
 
     @Override
+    public PastAttempts pastAttempts() {
+        return journal.attempts;
+    }
+
+    @Override
     public Optional<String> goodText(String key) {
         byte[] good = journal.good.getOrDefault(key.substring(prefix.length()), new byte[0]);
         return Optional.of(new String(good, StandardCharsets.UTF_8));
@@ -272,6 +277,19 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         return keys(paths);
     }
 
+    /// The keys whose prepared values are not in the last good version.
+    SortedSet<String> pendingKeys() {
+        return keys(changed.stream()
+                .filter(path -> !Arrays.equals(journal.good.get(path), wanted.get(path)))
+                .toList());
+    }
+
+    /// Like [#write], but the files of other keys keep their last good version.
+    void writeOnly(Set<String> keys) throws IOException {
+        changed.removeIf(path -> !keys.contains(prefix + path));
+        write();
+    }
+
     private SortedSet<String> keys(Collection<String> paths) {
         SortedSet<String> keys = new TreeSet<>();
         paths.forEach(path -> keys.add(prefix + path));
@@ -303,10 +321,20 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     @Override
     public void commit() throws IOException {
+        staged.unconfirmed.clear();
+        acceptChanges();
+    }
+
+    /// Like [#commit] after a failed command, which then runs again at each attempt until it succeeds.
+    void keep() throws IOException {
+        staged.unconfirmed.addAll(changed);
+        acceptChanges();
+    }
+
+    private void acceptChanges() throws IOException {
         SortedMap<String, byte[]> deleted = new TreeMap<>(journal.good);
         deleted.keySet().removeIf(path -> wanted.containsKey(path) || !changed.contains(path));
         staged.markDeleted(deleted);
-        staged.unconfirmed.clear();
         forgetWithdrawn();
         for (String path : changed) {
             byte[] value = wanted.get(path);
@@ -321,6 +349,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             journal.access.values().removeIf(ordinary::equals);
         }
         wasInterrupted = false;
+        journal.attempts.hasAppliedAny = true;
         journal.finish();
     }
 
@@ -345,7 +374,8 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
                 attempt(each.getKey(), () -> deleteNewFile(each.getKey()));
             }
         }
-        Set<String> untouched = Set.copyOf(blocked);
+        Set<String> untouched = new HashSet<>(blocked);
+        untouched.removeAll(changed);
         previous.keySet().removeIf(path -> fallbacks.containsKey(path) && journal.good.containsKey(path));
         replaceWithdrawn(fallbacks);
         restoreAll(previous);

@@ -7,9 +7,11 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.CursorTracker;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 final class KeyStateBuilder {
 
     private static final int MAX_COMPLETED = 10_000;
+    private static final int MAX_REVERTED_DELETIONS = 10_000;
 
     private final Consumer<KeyEvent.Conflict> conflicts;
     private final Consumer<KeyState> states;
@@ -35,6 +38,8 @@ final class KeyStateBuilder {
     /// See [KeyWrites#completed]. The oldest entry comes first.
     private final Map<String, RecordId> completed = new LinkedHashMap<>();
 
+    private final Set<String> reverted = new HashSet<>();
+
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
 
@@ -46,23 +51,13 @@ final class KeyStateBuilder {
 
     void handle(KeyEvent event, KeyAttributes attributes) {
         if (event instanceof KeyEvent.Changed changed) {
-            KeyValue value = changed.value();
-            if (attributes.isStaged()) {
-                staged.put(value.key(), value);
-            } else {
-                staged.remove(value.key());
-            }
-            if (value.isDeleted()) {
-                keys.remove(value.key());
-            } else {
-                keys.put(value.key(), value);
-                hadKeys = true;
-            }
+            change(changed.value(), attributes);
         } else if (event instanceof KeyEvent.Conflict conflict) {
             conflicts.accept(conflict);
         } else if (event instanceof KeyEvent.Reset) {
             keys.clear();
             staged.clear();
+            reverted.clear();
             hadKeys = false;
         } else if (event instanceof KeyEvent.Live live) {
             // After a start or reset without values, the keys are deleted, unless the node has lost its data.
@@ -73,10 +68,33 @@ final class KeyStateBuilder {
             stagedBefore = List.copyOf(staged.values());
             // After a change of the node, a value can be staged again.
             stagedBefore.forEach(each -> completed.remove(each.key(), each.id()));
-            KeyWrites writes = new KeyWrites(new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed));
+            KeyWrites writes =
+                    new KeyWrites(new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed), Set.copyOf(reverted));
             states.accept(KeyState.of(keys, hadKeys, cursor)
                     .at(live.cursor(), withdrawals)
                     .with(writes));
+        }
+    }
+
+    private void change(KeyValue value, KeyAttributes attributes) {
+        if (attributes.isStaged()) {
+            staged.put(value.key(), value);
+        } else {
+            staged.remove(value.key());
+        }
+        if (value.isDeleted()) {
+            keys.remove(value.key());
+        } else {
+            keys.put(value.key(), value);
+            hadKeys = true;
+        }
+        if (reverted.size() > keys.size() + MAX_REVERTED_DELETIONS) {
+            reverted.retainAll(keys.keySet()); // RevertedKeys finds the others in the history
+        }
+        if (attributes.isRevert()) {
+            reverted.add(value.key());
+        } else {
+            reverted.remove(value.key());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /// The writes that have produced a [KeyState], by key.
@@ -10,8 +11,13 @@ import org.jspecify.annotations.NullMarked;
 /// @param values the keys that exist
 /// @param staged the staged values, and the staged deletions that the watch has received
 /// @param completed the last staged value that has become stable, because a busy watcher skips states
+/// @param reverted the keys whose last received write is a revert or an undo, including deleted keys
 @NullMarked
-record KeyWrites(Map<String, KeyValue> values, Map<String, KeyValue> staged, Map<String, RecordId> completed) {
+record KeyWrites(
+        Map<String, KeyValue> values,
+        Map<String, KeyValue> staged,
+        Map<String, RecordId> completed,
+        Set<String> reverted) {
 
-    static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of());
+    static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of());
 }

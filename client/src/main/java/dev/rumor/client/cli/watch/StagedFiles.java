@@ -74,7 +74,7 @@ final class StagedFiles {
         }
     }
 
-    /// The files that a rollout has changed, and with which the command has not succeeded since then.
+    /// The files that a rollout or a revert has changed, and with which the command has not succeeded since then.
     final SortedSet<String> unconfirmed = new TreeSet<>();
 
     private final String prefix;

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class WatchCommand implements Callable<Integer> {
 
@@ -89,6 +90,9 @@ public final class WatchCommand implements Callable<Integer> {
     public Integer call() {
         service.check(!prefix.isEmpty() || !from.isEmpty(), json, spec);
         apply.check(service.areUsed() ? service.prefix() : prefix, json || !from.isEmpty(), spec);
+        if (service.areUsed() && apply.sharesOutput()) {
+            throw new ParameterException(spec.commandLine(), "--share-output cannot be combined with --service");
+        }
         Hangup.handle(this::reload);
         if (service.areUsed()) {
             followService();
@@ -132,7 +136,8 @@ public final class WatchCommand implements Callable<Integer> {
     private KeyWatch openKeys() {
         ClientIdentity identity = node.identity(!apply.areUsed() && stdio.printsToTerminal());
         return apply.gateName()
-                .map(name -> KeyWatch.openGate(prefix, name, node.addresses(), node.options(), stdio::printError))
+                .map(name -> KeyWatch.openGate(
+                        prefix, name, node.addresses(), node.options(), stdio::printError, apply.sharesOutput()))
                 .orElseGet(() ->
                         KeyWatch.open(prefix, from, node.addresses(), node.options(), identity, stdio::printError));
     }

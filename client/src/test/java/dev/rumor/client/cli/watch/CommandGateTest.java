@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.cli.watch.CommandGate.Report;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandGateTest {
 
-    private static final Optional<String> FAILURE = Optional.of("exit code 1");
+    private static final Optional<Failure> FAILURE = Optional.of(new Failure("exit code 1", "invalid port"));
 
     private final BlockingQueue<Report> sent = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> nodeReads = new CompletableFuture<>();
@@ -29,6 +30,20 @@ class CommandGateTest {
 
     private Report next() throws InterruptedException {
         return sent.poll(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void anEarlierSuccessDoesNotFollowAFailure() throws InterruptedException {
+        try (CommandGate gate = new CommandGate(this::send)) {
+            gate.finished(state(0), Optional.empty());
+            next();
+            gate.finished(state(1), Optional.empty());
+            gate.finished(state(2), FAILURE);
+            nodeReads.complete(null);
+            assertThat(next()).isEqualTo(new Report("c2", FAILURE));
+            gate.received(state(2).at("reconnected", 0));
+            assertThat(next()).isEqualTo(new Report("reconnected", FAILURE));
+        }
     }
 
     @Test

@@ -134,7 +134,12 @@ class WatchExecTest {
                 null);
         try (KeyWatch watch = open()) {
             KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> writeTo(end));
-            new ChangeApplier(new ChangeTarget.Memory(), Optional.of(command), Optional.empty(), silent())
+            new ChangeApplier(
+                            new ChangeTarget.Memory(),
+                            Optional.of(command),
+                            Optional.empty(),
+                            RevertedKeys.RECEIVED,
+                            silent())
                     .run(reader, () -> {}, false, (state, failure) -> {});
         }
         assertThat(output()).hasContent("nginx/a\nnginx/a nginx/b\n");
@@ -182,7 +187,7 @@ class WatchExecTest {
         };
         try (KeyWatch watch = open()) {
             KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> received.countDown());
-            new ChangeApplier(target, Optional.empty(), Optional.empty(), silent())
+            new ChangeApplier(target, Optional.empty(), Optional.empty(), RevertedKeys.RECEIVED, silent())
                     .run(
                             reader,
                             () -> {
@@ -381,6 +386,8 @@ class WatchExecTest {
             value = {
                 "--spread 1s                          | --spread and --halt-on-failure need --write or --exec",
                 "--halt-on-failure 1                  | --spread and --halt-on-failure need --write or --exec",
+                "--share-output                       | --share-output needs --exec",
+                "--service a --exec x --share-output  | --share-output cannot be combined with --service",
                 "--exec x --mode 600                  | --mode and --owner need --write",
                 "--mode 680                           | --mode: must be an octal number from 400 to 777, not '680'",
                 "--owner a:b:c                        | --owner: must be USER, USER:GROUP or :GROUP, not 'a:b:c'",
@@ -440,7 +447,7 @@ class WatchExecTest {
                 ChangeCommand.FIRST_WARNING,
                 null);
         try (KeyFiles files = KeyFiles.open(directory(), "web/", new AccessOptions(), message -> {})) {
-            new ChangeApplier(files, Optional.of(command), Optional.empty(), silent())
+            new ChangeApplier(files, Optional.of(command), Optional.empty(), RevertedKeys.RECEIVED, silent())
                     .run(reader, () -> {}, false, (state, failure) -> applied.release());
         }
         assertThat(output()).hasContent("127.0.0.1");

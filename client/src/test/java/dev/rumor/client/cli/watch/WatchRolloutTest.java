@@ -4,51 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.client.FakeDaemon;
-import dev.rumor.client.KeyAttributes;
-import dev.rumor.client.KeyEvent;
-import dev.rumor.client.KeyValue;
-import dev.rumor.client.RecordId;
-import dev.rumor.client.RumorClient;
-import dev.rumor.client.cli.FakeKeys;
-import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The files of `rumor watch --write --exec` during and after a rollout.
-///
-/// A state is a list of writes such as `a=1@1`: the key, the value and the time. `*` marks a staged value, and an empty
-/// value is a deletion. The command refuses the value `invalid`. It accepts `crash`, but fails from then on.
-class WatchRolloutTest {
-
-    private static final String PREFIX = "app/";
-    private static final String COMMAND =
-            "echo $(cd files; grep -rH '' * 2>/dev/null) >>runs; echo $RUMOR_CHANGED >keys;"
-                    + " [ ! -e down ] && ! grep -qs invalid files/* && { ! grep -qs crash files/* || : >down; }";
-
-    private final List<Optional<String>> failures = new ArrayList<>();
-    private Optional<HostResults> results = Optional.empty();
-    private int delays;
-
-    @TempDir
-    private Path home;
+class WatchRolloutTest extends WatchScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -202,20 +169,7 @@ class WatchRolloutTest {
     @Test
     void aHaltedSuccessorEndsTheStagedFile() throws IOException {
         watch(true, "a=1@1", "a=2@2*");
-        List<KeyState> states = new ArrayList<>();
-        send("a=3@3", true, new KeyStateBuilder("", conflict -> {}, states::add));
-        try (FakeDaemon daemon = FakeDaemon.start()) {
-            new FakeKeys(daemon)
-                    .onList(FakeKeys.value("rumor-watch/app/n2", states.get(0).id() + " failed: x"));
-            results = Optional.of(new HostResults(
-                    PREFIX,
-                    1,
-                    Duration.ofSeconds(10),
-                    () -> RumorClient.connect(daemon.address(), Duration.ofMinutes(5)),
-                    t -> {},
-                    l -> {}));
-            watch(true, "a=3@3", "a=3@3");
-        }
+        watchAfterFailureElsewhere("x", "a=3@3", "a=3@3");
         assertThat(file("a")).hasContent("1");
         assertThat(runs()).containsExactly("a:1", "a:2", "a:1");
     }
@@ -225,75 +179,5 @@ class WatchRolloutTest {
         watch(true, "a=1@1");
         Files.writeString(file(".rumor-watch/notes"), "staged/a=x");
         assertThatThrownBy(this::open).hasMessageContaining("the saved state of the watcher is damaged");
-    }
-
-    private Path file(String path) {
-        return home.resolve("files").resolve(path);
-    }
-
-    /// The files that each run of the command has found.
-    private List<String> runs() throws IOException {
-        return Files.readAllLines(home.resolve("runs"));
-    }
-
-    private KeyFiles open() throws IOException {
-        return KeyFiles.open(file(""), PREFIX, new AccessOptions(), message -> {});
-    }
-
-    /// @param restarts whether a new watcher applies each state
-    private void watch(boolean restarts, String... states) throws IOException {
-        if (!restarts) {
-            apply(List.of(states));
-            return;
-        }
-        for (String state : states) {
-            apply(List.of(state));
-        }
-    }
-
-    /// The watcher skips the states before a `|`.
-    private void apply(List<String> steps) throws IOException {
-        Semaphore applied = new Semaphore(0);
-        Consumer<Consumer<KeyState>> source = publish -> {
-            List<KeyState> states = new ArrayList<>();
-            KeyStateBuilder builder = new KeyStateBuilder("", conflict -> {}, states::add);
-            for (String step : steps) {
-                for (String state : step.split(" \\| ")) {
-                    send(state, states.isEmpty(), builder);
-                }
-                publish.accept(states.get(states.size() - 1));
-                applied.acquireUninterruptibly();
-            }
-        };
-        ChangeCommand command =
-                new ChangeCommand("cd '" + home + "'; " + COMMAND, PREFIX, Map.of(), ChangeCommand.FIRST_WARNING, null);
-        Stdio stdio = Stdio.of(
-                InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
-        try (KeyFiles files = open()) {
-            new ChangeApplier(files, Optional.of(command), results, stdio)
-                    .run(KeyStateReader.start(source), () -> delays++, false, (state, failure) -> {
-                        failures.add(failure);
-                        applied.release();
-                    });
-        }
-    }
-
-    private static void send(String state, boolean isFirst, KeyStateBuilder builder) {
-        for (String write : state.split(" ")) {
-            String[] parts = write.split("[=@*]");
-            int time = Integer.parseInt(parts[2]);
-            KeyValue value = new KeyValue(
-                    PREFIX + parts[0],
-                    parts[1].isEmpty() ? null : parts[1].getBytes(UTF_8),
-                    new RecordId(FakeDaemon.ORIGIN, time),
-                    Instant.ofEpochSecond(time),
-                    Optional.empty(),
-                    false);
-            if (!isFirst || !value.isDeleted()) {
-                builder.handle(
-                        new KeyEvent.Changed(value), KeyAttributes.NONE.withRollout(write.endsWith("*") ? "r" : ""));
-            }
-        }
-        builder.handle(FakeKeys.LIVE, KeyAttributes.NONE);
     }
 }
