@@ -9,7 +9,7 @@ export async function press(page, ...buttons) {
 }
 
 // Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use, and
-// /ready answers 503. The options are those of a browser context, a `bearer` value, and a `refusedKey` that may get 400.
+// /ready answers 503. The options are those of a browser context, a `bearer` value, and a `refusedKey`, which gets 400.
 export async function open(url, { bearer, refusedKey, ...options }, check) {
   const context = await browser.newContext(options);
   const page = await context.newPage();

@@ -2432,7 +2432,7 @@ components:
           properties:
             program: { type: string }
             state: { enum: [applied, pending, failed] }
-            reason: { type: string }
+            reason: { type: string, description: A failure with staged values remains for an hour in any state. }
             output: { type: string, description: The last lines of a failed command. }
             output_hidden: { type: boolean, description: Whether there is output that the asking client may not see. }
           additionalProperties: false

@@ -114,14 +114,12 @@ class HttpRolloutsIT {
     @Test
     void theETagOfARolloutIgnoresTheRemainingTime() {
         String path = "/v1/rollouts/" + start("{'changes':[{'key':'slow','value':'1'}],'soak':'1h'}");
-        HttpResponse<String> first =
-                await().until(() -> http.get(node, path), each -> each.body().contains("\"soaking\":1"));
-        await().until(
-                        () -> http.get(node, path),
-                        later -> !later.body().equals(first.body())
-                                && later.headers()
-                                        .firstValue("etag")
-                                        .equals(first.headers().firstValue("etag")));
+        await("two remaining times with the same tag").until(() -> {
+            HttpResponse<String> first = http.get(node, path);
+            HttpResponse<String> later = await().until(
+                            () -> http.get(node, path), each -> !each.body().equals(first.body()));
+            return later.headers().firstValue("etag").equals(first.headers().firstValue("etag"));
+        });
         http.send(node, "POST", path + "/abort", "");
     }
 

@@ -34,10 +34,16 @@ const facts = entry => ({
   Id: html`<code>${entry.id}</code>`,
 });
 
+// A rollout leaves out its unchanged keys, unless it has no others.
+function stagesKey({ keys, coverage }, name) {
+  const changed = coverage.filter(each => each.state !== "unchanged").map(each => each.key);
+  return (changed.length ? changed : keys).includes(name);
+}
+
 // `entry` is what this node shows. It differs from `stable` only during a rollout.
 async function readState(name) {
   const [entry, rollouts] = await Promise.all([readEntry(name), call("v1/rollouts")]);
-  const rollout = rollouts.find(each => !each.ended && each.keys.includes(name));
+  const rollout = rollouts.find(each => !each.ended && stagesKey(each, name));
   const stable = rollout ? await readEntry(name, { stable: true }) : entry;
   return { entry, stable, rollout, isStaged: entry ? entry.staged : Boolean(stable) };
 }
@@ -86,7 +92,7 @@ export function Key({ query: { name = "" } }) {
         : listing.data && html`<p class="empty">${absence}</p>`}
       <//>
       ${listing.data && access.mayGet(name) && html`
-        <${Usage} key="usage" name=${name} />
+        <${Usage} key="usage" name=${name} isShown=${isShown} />
         <${History} key=${stable?.id} every=${historyInterval(stable)} read=${readHistory} isShown=${isShown} action=${revert} />`}`}`;
 }
 

@@ -104,8 +104,9 @@ function Changes({ rollout }) {
 
 const Progress = ({ rollout }) => html`
   <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${rollout.state} /></span>`}>
-    ${rollout.reason && html`<p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
-    ${rollout.waiting_for && html`<p id="waiting">Waiting for <${Foreign} text=${rollout.waiting_for} />.</p>`}
+    ${rollout.reason && !rollout.awaits_approval && html`<p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
+    ${rollout.waiting_for && html`
+      <p id="waiting" class=${rollout.awaits_approval && "notice warm"}>Waiting for <${Foreign} text=${rollout.waiting_for} />.</p>`}
     ${rollout.state === "completed" && rollout.untested_keys > 0 && html`
       <p class="notice warm">${plural(rollout.untested_keys, "key")} with users changed without a test.</p>`}
     ${rollout.ended && html`<p>${ending(rollout)} This was their last state:</p>`}
@@ -147,7 +148,7 @@ export function Rollout({ query: { id = "" } }) {
       <h2 class="heading"><a href=${link("rollouts")}>Rollouts</a><span class="soft"> / </span>${rolloutTitle(rollout)}</h2>
       <div class="row">
         <${Reveal} isShown=${isShown} onChange=${setShown} />
-        <${CommandButtons} rollout=${rollout} onChoose=${setCommand} />
+        ${!outcome && html`<${CommandButtons} rollout=${rollout} onChoose=${setCommand} />`}
       </div>
     </div>
     <${Pending} of=${result} />

@@ -40,11 +40,16 @@ export function UsageSummary({ of: { data, error }, name, isFolder }) {
   return html`<span class="usage soft">${parts.length ? parts.map((part, k) => [k > 0 && ", ", part]) : "no users"}</span>`;
 }
 
-// The failure of a rollout is still shown after the command has applied the stable values.
-const Failure = ({ command }) => html`
+// The failure of a rollout is still shown after the command has applied the stable values. The output can quote
+// a value, so it is folded while the values are hidden.
+const Failure = ({ command, isShown }) => html`
   <tr class="details"><td colspan="4">
     <p class="bad">${command.state !== "failed" && "Earlier failure: "}<${Foreign} text=${command.reason} /></p>
-    ${command.output && html`<pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>`}
+    ${command.output && html`
+      <details open=${isShown}>
+        <summary class="soft small">Last lines of the output</summary>
+        <pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>
+      </details>`}
     ${command.output_hidden && html`
       <p class="soft small">To see the output, you need the right admin, or the watcher must use <code>--share-output</code> and you
         ${" "}need the right to get its whole prefix.</p>`}
@@ -52,7 +57,7 @@ const Failure = ({ command }) => html`
 
 const scope = ({ key, prefix }) => !prefix ? "this key" : key ? html`the prefix <${KeyName} name=${key} />` : "all keys";
 
-const clientRow = ({ host, client, client: { command } }) => html`
+const clientRow = ({ host, client, client: { command } }, isShown) => html`
   <tr>
     <td>${host.name}</td>
     <td>
@@ -64,7 +69,7 @@ const clientRow = ({ host, client, client: { command } }) => html`
     <td><${Badge} state=${client.received} /><p class="soft mono">${client.write}</p></td>
     <td>${command && html`<${Badge} state=${command.state} /><p class="soft mono"><${Foreign} text=${command.program} /></p>`}</td>
   </tr>
-  ${command?.reason && html`<${Failure} command=${command} />`}`;
+  ${command?.reason && html`<${Failure} command=${command} isShown=${isShown} />`}`;
 
 const unknownRow = ({ host }) => html`
   <tr>
@@ -72,7 +77,7 @@ const unknownRow = ({ host }) => html`
     <td colspan="3"><${Badge} state="unknown" /> ${host.reason || "the member has more clients than fit into its answer"}</td>
   </tr>`;
 
-function Users({ hosts }) {
+function Users({ hosts, isShown }) {
   const known = hosts.flatMap(host => host.clients.map(client => ({ host, client })));
   const rows = [...known.sort((a, b) => hasFailed(b.client) - hasFailed(a.client)), ...hosts.filter(canHaveMore).map(host => ({ host }))];
   if (!rows.length) return html`<p class="empty">No program has used this key in the last 30 days.</p>`;
@@ -80,17 +85,17 @@ function Users({ hosts }) {
   const words = ({ host, client }) => [host.name, ...client ? [client.name, client.received, client.command?.state] : ["unknown"]];
   return html`
     <${Listing} items=${rows} noun="client" columns=${["Host", "Client", "Received", "Command"]} words=${words}
-      row=${each => each.client ? clientRow(each) : unknownRow(each)} />
+      row=${each => each.client ? clientRow(each, isShown) : unknownRow(each)} />
     ${others.length > 0 && html`<p class="soft small">Not used on ${list(others)}.</p>`}`;
 }
 
-export function Usage({ name }) {
+export function Usage({ name, isShown }) {
   const result = usePoll(async () => ({ ...await call(keyUrl("usage", name)), time: new Date(nodeTime()).toISOString() }), [name], POLL);
   const aside = html`
     <p>${result.data && html`asked <${Age} time=${result.data.time} />`} <button class="quiet" onClick=${result.reload}>Ask again</button></p>`;
   return html`
     <${Card} id="usage" title="Used by" aside=${aside}>
       <${Pending} of=${result} />
-      ${result.data && html`<${Users} hosts=${result.data.hosts} />`}
+      ${result.data && html`<${Users} hosts=${result.data.hosts} isShown=${isShown} />`}
     <//>`;
 }
