@@ -3,6 +3,7 @@ package dev.rumor.state.rollout;
 import dev.rumor.state.rollout.RolloutDefinition.Item;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
+import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,8 @@ final class EarlierFailures {
     private final Map<String, Set<String>> gates = new TreeMap<>();
     private final Set<String> withSomeValues = new TreeSet<>();
     private final Set<String> withAllValues = new TreeSet<>();
+
+    private final Set<String> withoutRead = new TreeSet<>();
 
     /// The keys whose new values a later rollout has made stable, so that they have not caused a failure.
     private final Set<String> proven = new TreeSet<>();
@@ -52,18 +55,33 @@ final class EarlierFailures {
             boolean isLostCanary = end.phase(k) == HostPhase.SILENT
                     && !target.groups().without(healthy).isEmpty();
             if (end.phase(k) == HostPhase.FAILED || isLostCanary) {
-                compareValues(earlier.items(), target);
+                compareValues(earlier.items(), target, mayHaveReceived(target, end, k));
+            } else if (end.phase(k) == HostPhase.HEALTHY && !target.groups().intersects(new UserGroups(end.tested()))) {
+                withoutRead.add(target.origin().name());
             }
         }
     }
 
-    private void compareValues(List<Item> items, Target target) {
+    /// A user that reads rarely can fail for another reason, and would then block each retry until its next read.
+    private static boolean mayHaveReceived(Target target, RolloutEnd end, int position) {
+        boolean hasFailedGate = !end.failedGates()
+                .getOrDefault(target.origin().name(), List.of())
+                .isEmpty();
+        return target.isRetry()
+                || target.role() != Role.USER
+                || end.received().get(position)
+                || !hasFailedGate && !target.groups().isEmpty();
+    }
+
+    private void compareValues(List<Item> items, Target target, boolean mayHaveReceived) {
         if (items.stream().anyMatch(this::isRepeated)) {
             withSomeValues.add(target.origin().name());
         }
-        if (IntStream.range(0, items.size())
-                .filter(k -> target.groups().isEmpty() || target.groups().canTest(k))
-                .allMatch(k -> isRepeated(items.get(k)))) {
+        if (mayHaveReceived
+                && IntStream.range(0, items.size())
+                        .filter(k ->
+                                target.groups().isEmpty() || target.groups().canTest(k))
+                        .allMatch(k -> isRepeated(items.get(k)))) {
             withAllValues.add(target.origin().name());
         }
     }
@@ -75,6 +93,11 @@ final class EarlierFailures {
 
     List<String> gates(String member) {
         return List.copyOf(gates.getOrDefault(member, Collections.emptySet()));
+    }
+
+    /// Whether a rollout of these keys has waited in vain for a read on this member. Its program can have moved.
+    boolean hasNotRead(String member) {
+        return withoutRead.contains(member);
     }
 
     /// Whether one of the new values was part of a failure on this member.

@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param failures the reasons of the first failed members, by name
 /// @param roles the ordinal of a [Role] for each target. Release 0.3 writes neither this nor the following fields
 /// @param tested the bits of the [UserGroups] that have tested the values
+/// @param received the positions of the failed targets on which a program had received a value
 /// @param failedGates the names of the gates of the first failed members
 @NullMarked
 public record RolloutEnd(
@@ -29,6 +30,7 @@ public record RolloutEnd(
         SortedMap<String, String> failures,
         byte[] roles,
         BitSet tested,
+        BitSet received,
         SortedMap<String, List<String>> failedGates) {
 
     private static final int MAX_FAILURES = 8;
@@ -57,10 +59,11 @@ public record RolloutEnd(
     }
 
     public static RolloutEnd of(String reason, List<HostProgress> hosts) {
-        return of(reason, hosts, new BitSet(), Collections.emptyMap());
+        return of(reason, hosts, new BitSet(), new BitSet(), Collections.emptyMap());
     }
 
-    static RolloutEnd of(String reason, List<HostProgress> hosts, BitSet tested, Map<String, List<String>> gates) {
+    static RolloutEnd of(
+            String reason, List<HostProgress> hosts, BitSet tested, BitSet received, Map<String, List<String>> gates) {
         byte[] phases = new byte[hosts.size()];
         byte[] roles = new byte[hosts.size()];
         SortedMap<String, String> failures = new TreeMap<>();
@@ -74,7 +77,7 @@ public record RolloutEnd(
         }
         SortedMap<String, List<String>> failedGates = new TreeMap<>(gates);
         failedGates.keySet().retainAll(failures.keySet());
-        return new RolloutEnd(reason, phases, failures, roles, tested, failedGates);
+        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates);
     }
 
     public HostPhase phase(int target) {
@@ -93,7 +96,10 @@ public record RolloutEnd(
     public byte[] encode() {
         Encoder encoder = new Encoder().text(reason).bytes(phases).number(failures.size());
         failures.forEach((name, failure) -> encoder.text(name).text(failure));
-        encoder.bytes(roles).bytes(tested.toByteArray()).number(failedGates.size());
+        encoder.bytes(roles)
+                .bytes(tested.toByteArray())
+                .bytes(received.toByteArray())
+                .number(failedGates.size());
         failedGates.forEach((name, gates) -> encoder.text(name).list(gates, encoder::text));
         return encoder.toBytes();
     }
@@ -109,10 +115,17 @@ public record RolloutEnd(
                 failures.put(decoder.text(), decoder.text());
             }
             if (!decoder.hasMore()) {
-                return new RolloutEnd(reason, phases, failures, new byte[0], new BitSet(), new TreeMap<>());
+                return new RolloutEnd(
+                        reason, phases, failures, new byte[0], new BitSet(), new BitSet(), new TreeMap<>());
             }
             RolloutEnd end = new RolloutEnd(
-                    reason, phases, failures, decoder.bytes(), BitSet.valueOf(decoder.bytes()), new TreeMap<>());
+                    reason,
+                    phases,
+                    failures,
+                    decoder.bytes(),
+                    BitSet.valueOf(decoder.bytes()),
+                    BitSet.valueOf(decoder.bytes()),
+                    new TreeMap<>());
             for (long count = decoder.number(); count > 0; count--) {
                 end.failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
             }

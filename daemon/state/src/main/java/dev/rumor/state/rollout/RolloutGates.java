@@ -130,7 +130,7 @@ final class RolloutGates {
                 "it has not recovered with the new values");
     }
 
-    private static Optional<RolloutNote> failureOf(List<Gate> failed, String remark) {
+    private Optional<RolloutNote> failureOf(List<Gate> failed, String remark) {
         return failed.stream()
                 .findFirst()
                 .map(first -> failed(
@@ -140,9 +140,11 @@ final class RolloutGates {
                                 .collect(Collectors.joining("; "))));
     }
 
-    private static RolloutNote failed(List<String> names, String detail) {
-        return RolloutNote.of(Step.GATE_FAILED, names.getFirst() + " failed" + (detail.isEmpty() ? "" : ": " + detail))
-                .withGates(List.of(), names.stream().limit(MAX_FAILED).toList());
+    private RolloutNote failed(List<String> names, String detail) {
+        return RolloutNote.failed(
+                names.stream().findFirst().orElse("the retry") + " failed" + (detail.isEmpty() ? "" : ": " + detail),
+                names.stream().limit(MAX_FAILED).toList(),
+                !received.isEmpty() || counted.stream().anyMatch(Gate::isCommand));
     }
 
     /// A gate that has disappeared does not pass.
@@ -181,14 +183,15 @@ final class RolloutGates {
         return tested;
     }
 
-    /// Only a new test clears values that have failed a gate. A deployment waits for that test, unless the program has
+    /// Only a new test clears values that have failed. A deployment waits for that test, unless the program has
     /// taken its check with it.
     private boolean mustRetest() {
+        if (!target.isRetry()) {
+            return false;
+        }
         boolean isAwaited = rollout.definition.needsTests() && !target.groups().isEmpty();
-        return target.isRetry()
-                && !target.failedGates().isEmpty()
-                && (target.role() == Role.USER && !isAwaited
-                        || Collections.disjoint(target.failedGates(), note.gates()));
+        return target.role() == Role.USER && !isAwaited
+                || !target.failedGates().isEmpty() && Collections.disjoint(target.failedGates(), note.gates());
     }
 
     /// The note after the soak time, if the gates [are passing][#arePassing].
@@ -201,6 +204,6 @@ final class RolloutGates {
         String remark = counted.isEmpty()
                 ? "no gate has tested the values"
                 : target.role() == Role.USER ? "no program has read the values" : "";
-        return new RolloutNote(Step.HEALTHY, tested.isEmpty() ? remark : "", note.gates(), List.of(), tested);
+        return new RolloutNote(Step.HEALTHY, tested.isEmpty() ? remark : "", note.gates(), List.of(), tested, false);
     }
 }

@@ -62,7 +62,7 @@ public interface RolloutHost {
         return List.of();
     }
 
-    /// Only the start of a rollout, and of its stage on this member, asks.
+    /// This can take time for each instance in the cluster.
     ///
     /// @param services empty for all services, and the checks of the member itself
     default Checks checks(Member member, List<String> services) {

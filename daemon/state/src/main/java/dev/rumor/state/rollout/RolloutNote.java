@@ -16,8 +16,10 @@ import org.jspecify.annotations.NullMarked;
 /// @param gates the names of the gates that must hold
 /// @param failing the names of the gates that have failed, or that must recover during the soak time
 /// @param tested the bits of the [UserGroups] for which this member has tested the values; never modified
+/// @param hasReceived after a failed gate: whether a program had received one of the values
 @NullMarked
-record RolloutNote(Step step, String reason, List<String> gates, List<String> failing, BitSet tested) {
+record RolloutNote(
+        Step step, String reason, List<String> gates, List<String> failing, BitSet tested, boolean hasReceived) {
 
     private static final int MAX_REASON_CHARACTERS = 300;
 
@@ -36,11 +38,16 @@ record RolloutNote(Step step, String reason, List<String> gates, List<String> fa
     static RolloutNote of(Step step, String reason) {
         StringBuilder shortened = new StringBuilder();
         reason.codePoints().limit(MAX_REASON_CHARACTERS).forEach(shortened::appendCodePoint);
-        return new RolloutNote(step, shortened.toString(), List.of(), List.of(), new BitSet());
+        return new RolloutNote(step, shortened.toString(), List.of(), List.of(), new BitSet(), false);
+    }
+
+    static RolloutNote failed(String reason, List<String> gates, boolean hasReceived) {
+        return new RolloutNote(
+                Step.GATE_FAILED, of(Step.GATE_FAILED, reason).reason, List.of(), gates, new BitSet(), hasReceived);
     }
 
     RolloutNote withGates(List<String> newGates, List<String> newFailing) {
-        return new RolloutNote(step, reason, newGates, newFailing, tested);
+        return new RolloutNote(step, reason, newGates, newFailing, tested, hasReceived);
     }
 
     RolloutNote asReport() {
@@ -58,7 +65,9 @@ record RolloutNote(Step step, String reason, List<String> gates, List<String> fa
                 encoder.text(id).number(note.step.ordinal()).text(note.reason).list(note.gates, encoder::text));
         byRollout
                 .values()
-                .forEach(note -> encoder.list(note.failing, encoder::text).bytes(note.tested.toByteArray()));
+                .forEach(note -> encoder.list(note.failing, encoder::text)
+                        .bytes(note.tested.toByteArray())
+                        .number(note.hasReceived ? 1 : 0));
         return encoder.toBytes();
     }
 
@@ -68,13 +77,18 @@ record RolloutNote(Step step, String reason, List<String> gates, List<String> fa
         for (long count = decoder.number(); count > 0; count--) {
             String id = decoder.text();
             Step step = Step.values()[(int) decoder.number("step", Step.EXCUSED.ordinal())];
-            notes.put(id, new RolloutNote(step, decoder.text(), names(decoder), List.of(), new BitSet()));
+            notes.put(id, new RolloutNote(step, decoder.text(), names(decoder), List.of(), new BitSet(), false));
         }
         for (Map.Entry<String, RolloutNote> each : notes.entrySet()) {
             RolloutNote note = each.getValue();
             if (decoder.hasMore()) {
                 each.setValue(new RolloutNote(
-                        note.step, note.reason, note.gates, names(decoder), BitSet.valueOf(decoder.bytes())));
+                        note.step,
+                        note.reason,
+                        note.gates,
+                        names(decoder),
+                        BitSet.valueOf(decoder.bytes()),
+                        decoder.number() != 0));
             } else if (note.step == Step.SOAKING) { // release 0.3 has not saved enough to repeat a soak
                 each.setValue(of(Step.WITHDRAWN, "the member was upgraded during the soak time"));
             }

@@ -191,14 +191,17 @@ final class RolloutParticipant {
         }
     }
 
-    private void show(Rollout rollout, Target target) {
-        boolean isInMaintenance = target.role() != Role.MEMBER
+    private boolean isExcused(Rollout rollout, Target target) {
+        return target.role() != Role.MEMBER
                 && !target.isRetry()
                 && context.members()
                         .filter(each -> each.origin().equals(target.origin()))
                         .anyMatch(own ->
                                 local.checks(own, rollout.definition.services()).isInMaintenance());
-        if (isInMaintenance) {
+    }
+
+    private void show(Rollout rollout, Target target) {
+        if (isExcused(rollout, target)) {
             put(rollout.id, RolloutNote.of(Step.EXCUSED, ""));
         } else {
             put(rollout.id, RolloutGates.firstNote(rollout, target, local));
@@ -217,7 +220,11 @@ final class RolloutParticipant {
         RolloutSoak soak = soaks.get(rollout.id);
         long since = soak == null ? Long.MIN_VALUE : soak.beganNanos();
         RolloutGates gates = new RolloutGates(rollout, rollout.targets().get(position), local, note, since);
-        gates.failure().ifPresent(failure -> conclude(rollout, failure));
+        // During the soak time, the values themselves can have caused the maintenance.
+        gates.failure()
+                .filter(any -> note.step() == Step.SOAKING
+                        || !isExcused(rollout, rollout.targets().get(position)))
+                .ifPresent(failure -> conclude(rollout, failure));
         return isShowing(rollout) ? gates : null;
     }
 

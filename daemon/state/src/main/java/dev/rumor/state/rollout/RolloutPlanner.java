@@ -75,7 +75,7 @@ final class RolloutPlanner {
     }
 
     boolean hasWeakerStages(List<String> others) {
-        return stages.isWeakerThan(new RolloutStages(others, users, failures, host));
+        return users.omitsMostReaders() || stages.isWeakerThan(new RolloutStages(others, users, failures, host));
     }
 
     RolloutDefinition plan() {
@@ -159,6 +159,7 @@ final class RolloutPlanner {
 
     private void checkTests(RolloutDefinition definition) {
         UserGroups groups = UserGroups.union(definition.targets().stream().map(Target::groups));
+        List<String> silent = users.namesWithoutAnswer();
         int present = Rollout.presentMembers(status).size();
         for (int k = 0; k < items.size(); k++) {
             Coverage coverage = definition.coverage().get(k);
@@ -168,6 +169,13 @@ final class RolloutPlanner {
                                 + RolloutTally.abridge(users.namesOfUsers(k)) + ") have no gate, are absent or are in"
                                 + " maintenance; add a health check or 'watch --exec', or use --allow-untested");
             }
+            require(
+                    coverage != Coverage.UNKNOWN
+                            || items.get(k).base().isTombstone()
+                            || silent.size() <= request.tolerated(),
+                    "no user of '" + items.get(k).key() + "' is known, but " + RolloutTally.abridge(silent)
+                            + " did not answer; try again later, or use --service, --tolerate " + silent.size()
+                            + " or --allow-untested");
             // Otherwise, a member that is cut off would find no user, and skip all tests.
             require(
                     coverage != Coverage.UNKNOWN

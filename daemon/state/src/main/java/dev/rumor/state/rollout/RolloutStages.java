@@ -52,6 +52,13 @@ final class RolloutStages {
             indexes.add(stages.size() - 1);
         }
         insertUnlessEqual(canaries(), List.of()); // the final write reaches all groups
+        if (stages.size() == 1 && !selected.isEmpty() && !requested.equals(List.of("all"))) {
+            insertUnlessEqual(
+                    unselected(ranked).stream()
+                            .filter(each -> each.role() == Role.UNKNOWN)
+                            .toList(),
+                    List.of());
+        }
         unselected(ranked).stream()
                 .filter(each -> !each.role().isRequired())
                 .forEach(each -> select(each, stages.size() - 1));
@@ -159,10 +166,11 @@ final class RolloutStages {
                 || IntStream.range(0, Math.min(own.size(), least.size())).anyMatch(k -> own.get(k) > least.get(k));
     }
 
-    /// The number of counted members after each stage that adds one.
+    /// The number of possible users after each stage that adds one.
     private List<Long> sizes() {
         return IntStream.range(0, stages.size())
-                .mapToObj(stage -> counted.stream()
+                .mapToObj(stage -> ranked.stream()
+                        .filter(each -> each.role().takesPart())
                         .map(each -> selected.get(each.origin()))
                         .filter(each -> each != null && each.stage() <= stage)
                         .count())

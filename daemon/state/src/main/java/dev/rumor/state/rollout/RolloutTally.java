@@ -54,6 +54,7 @@ final class RolloutTally {
 
     private final SortedMap<String, List<String>> failedGates = new TreeMap<>();
     private final BitSet tested;
+    private final BitSet received = new BitSet();
 
     /// @param own the note of this member, which can be newer than its report
     /// @param hasDeparted see [Members#hasDeparted]
@@ -89,6 +90,7 @@ final class RolloutTally {
             phase = HostPhase.FAILED;
             reason = report.reason();
             failedGates.put(name, report.failing());
+            received.set(hosts.size(), report.hasReceived());
         } else if (report != null && phase == HostPhase.HEALTHY) {
             reason = report.reason();
             if (end == null) {
@@ -199,7 +201,8 @@ final class RolloutTally {
     }
 
     private UserGroups untestedGroups() {
-        return groups(RolloutTally::isSelected).without(new UserGroups(tested));
+        return groups(each -> isSelected(each) && each.phase() != HostPhase.SILENT)
+                .without(new UserGroups(tested));
     }
 
     private List<String> keysToTest(IntPredicate condition) {
@@ -228,7 +231,7 @@ final class RolloutTally {
     Draft end(RolloutEnd.Cause cause, String reason) {
         return Draft.put(
                 RolloutKeys.end(rollout.id, cause),
-                RolloutEnd.of(reason, hosts, tested, failedGates).encode());
+                RolloutEnd.of(reason, hosts, tested, received, failedGates).encode());
     }
 
     /// The changes of the record that makes the values stable.

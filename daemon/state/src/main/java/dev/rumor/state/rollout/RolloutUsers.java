@@ -9,11 +9,15 @@ import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import dev.rumor.state.usage.Use;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,11 +46,17 @@ final class RolloutUsers {
     private final List<Candidate> candidates;
     private final boolean knowsUsers;
 
+    /// The names of the members of each named service.
+    private final List<Set<String>> membersOfServices = new ArrayList<>();
+
     /// The keys with a user whose gate counts from the start. A user with only failing checks need not test these.
     private final BitSet gated = new BitSet();
 
     /// The keys with a gated user that will receive a new value soon. Rare readers need not test these.
     private final BitSet followed = new BitSet();
+
+    /// Like [#followed], for the members of the named services, which no other member can replace.
+    private final BitSet followedByServices = new BitSet();
 
     /// The keys that the members of the named services use.
     private final BitSet ofServices = new BitSet();
@@ -63,8 +73,15 @@ final class RolloutUsers {
                         .thenComparing(each -> !hasGates(each))
                         .thenComparing(each -> each.checks.failing() > 0 == each.hasWorkingGate())
                         .thenComparing(Candidate::strongest, Comparator.reverseOrder())
+                        .thenComparing(each -> failures.hasNotRead(each.member.name()))
                         .thenComparing(each -> each.member.origin().equals(status.origin())))
                 .toList();
+        request.services()
+                .forEach(service -> membersOfServices.add(candidates.stream()
+                        .filter(each ->
+                                host.checks(each.member, List.of(service)).hasInstance())
+                        .map(each -> each.member.name())
+                        .collect(Collectors.toCollection(TreeSet::new))));
         this.knowsUsers = candidates.stream().anyMatch(each -> each.strongest.isUser() || isNamed(each));
         for (Candidate each : candidates) {
             if (isNamed(each)) {
@@ -72,9 +89,14 @@ final class RolloutUsers {
             }
             if (each.isAvailable() && hasGates(each)) {
                 keys(each, each::hasGateFor).forEach(gated::set);
-                keys(each, use -> use != Use.READ && each.hasGateFor(use)).forEach(followed::set);
+                keys(each, use -> use != Use.READ && each.hasGateFor(use)).forEach(followed(each)::set);
             }
         }
+        followed.or(followedByServices);
+    }
+
+    private BitSet followed(Candidate candidate) {
+        return isNamed(candidate) ? followedByServices : followed;
     }
 
     private Candidate candidate(MemberStatus status, RolloutHost host) {
@@ -151,9 +173,17 @@ final class RolloutUsers {
         BitSet groups = new BitSet();
         for (int k = 0; role == Role.USER && k < candidate.uses.size(); k++) {
             Use use = isNamed(candidate) && isUseAssumed() ? Use.READ : candidate.uses.get(k);
-            if (candidate.hasGateFor(use) && (use != Use.READ || !followed.get(k)) && (hasGates || !gated.get(k))) {
+            if (candidate.hasGateFor(use)
+                    && (use != Use.READ || !followed(candidate).get(k))
+                    && (hasGates || !gated.get(k))) {
                 groups.set(UserGroups.bit(k, use == Use.COMMAND));
             }
+        }
+        List<String> services = request.services();
+        for (int k = 0; services.size() > 1 && !groups.isEmpty() && k < services.size(); k++) {
+            groups.set(
+                    UserGroups.bit(candidate.uses.size() + k, false),
+                    membersOfServices.get(k).contains(candidate.member.name()));
         }
         String name = candidate.member.name();
         return new Target(
@@ -175,6 +205,23 @@ final class RolloutUsers {
             return Coverage.UNTESTED;
         }
         return strongest == Use.NONE ? Coverage.UNUSED : Coverage.UNKNOWN;
+    }
+
+    /// With named services, only their members matter.
+    List<String> namesWithoutAnswer() {
+        return candidates.stream()
+                .filter(each -> request.services().isEmpty() || isNamed(each))
+                .map(each -> each.member.name())
+                .filter(name -> !request.uses().containsKey(name))
+                .toList();
+    }
+
+    /// Whether the named services leave more active readers without stages than they include.
+    boolean omitsMostReaders() {
+        return candidates.stream()
+                        .filter(each -> !isUser(each) && each.strongest.compareTo(Use.POLL) >= 0)
+                        .count()
+                > candidates.stream().filter(this::isUser).count();
     }
 
     List<String> namesOfUsers(int key) {

@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// A set of groups of users. Each key has two groups: the members that apply it with a command, and those whose
-/// checked programs read it. One member of a group can test the key for all others.
+/// checked programs read it. One member of a group can test the key for all others. If a rollout names several
+/// services, each has one more group after those of the keys, so that it gets a canary.
 ///
 /// @param bits never modified
 @NullMarked

@@ -246,6 +246,9 @@ class RolloutUsersTest {
         assertRefused("new", "no member runs the service 'api'");
         host("d").gates.add(Gate.check("check api", Verdict.PASSING, "", "api", Duration.ofSeconds(1)));
         assertThat(plan()).containsExactly("0 d USER");
+        assertThat(starter.engine().hasWeakerStages(request("new"), List.of("1", "all")))
+                .as("it omits two of three readers")
+                .isTrue();
         start("new");
         host("d").gates.set(0, Gate.check("check web", Verdict.FAILING, "", "web", Duration.ofSeconds(1)));
         assertEnds(Phase.COMPLETED);
@@ -315,7 +318,80 @@ class RolloutUsersTest {
         cluster.cut(starter);
         cluster.detect();
         uses.keySet().retainAll(List.of("f"));
+        assertRefused("newer", "a, b, c, d, e did not answer");
+        starter.write(Draft.delete("k"));
         assertRefused("newer", "reaches only 1 of 6 members");
+    }
+
+    @Test
+    void a_member_that_does_not_answer_can_be_the_only_user() {
+        use(Use.NONE, "c", "d");
+        uses.remove("b");
+        assertRefused("new", "no user of 'k' is known, but b did not answer");
+    }
+
+    @Test
+    void a_retry_needs_a_test_also_if_the_host_has_crashed_without_a_failed_gate() {
+        start("bad");
+        canary.crash();
+        canary.check(Verdict.FAILING);
+        use(Use.READ, "b");
+        assertEnds(Phase.FAILED);
+        start("bad");
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
+    }
+
+    @Test
+    void a_failure_without_a_read_does_not_block_the_retry() {
+        use(Use.READ, "d");
+        start("new");
+        cluster.run(7);
+        host("d").check(Verdict.FAILING);
+        assertEnds(Phase.FAILED);
+        host("d").check(Verdict.PASSING);
+        start("new");
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void the_next_deployment_avoids_a_canary_that_has_not_read() {
+        use(Use.READ, "b", "c", "d");
+        deployment = new Deployment(false, Duration.ofSeconds(20), List.of());
+        start("new");
+        assertEnds(Phase.ABORTED);
+        assertThat(plan()).startsWith("0 c USER");
+    }
+
+    @Test
+    void each_named_service_gets_a_canary_and_no_other_command_tests_for_it() {
+        services = List.of("web", "api");
+        List.of("a", "d", "e", "f").forEach(each -> host(each).gates.clear());
+        host("d").gates.add(Gate.check("check api", Verdict.PASSING, "", "api", Duration.ofSeconds(1)));
+        use(Use.READ, "b", "c", "d");
+        use(Use.COMMAND, "a");
+        assertThat(plan()).containsExactly("0 b USER", "2 d USER", "2 a USER", "3 c USER");
+        start("new");
+        assertEnds(Phase.RUNNING);
+    }
+
+    @Test
+    void a_healthy_member_can_stop_its_program_for_maintenance() {
+        start("new");
+        cluster.run(7);
+        canary.isInMaintenance = true;
+        canary.check(Verdict.FAILING);
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void unknown_members_never_share_the_first_stage_by_accident() {
+        uses.keySet().removeAll(List.of("c", "d"));
+        stages = "1";
+        assertThat(plan()).containsExactly("0 b USER", "1 c UNKNOWN", "1 d UNKNOWN");
+        stages = "all";
+        assertThat(starter.engine().hasWeakerStages(request("new"), List.of("1", "all")))
+                .isTrue();
     }
 
     @Test
