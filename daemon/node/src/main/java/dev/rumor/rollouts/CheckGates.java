@@ -52,6 +52,10 @@ record CheckGates(String member, CheckResults results, StateMap map) {
         } else {
             verdict = result.began().isPresent() ? Verdict.FAILING : Verdict.PENDING;
         }
-        return Gate.check("the check '" + state.id() + "'", verdict, state.output(), result.service(), result.period());
+        return Gate.check("the check '" + state.id() + "'", verdict, state.output(), result.service(), result.period())
+                .withAge(
+                        result.began().isPresent()
+                                ? System.nanoTime() - result.began().getAsLong()
+                                : Long.MAX_VALUE);
     }
 }

@@ -124,10 +124,16 @@ final class RolloutGates {
         return failureOf(
                 current(rollout, local).stream()
                         .filter(gate -> note.failing().contains(gate.name()) && gate.verdict() != Verdict.PASSING)
-                        .filter(gate ->
-                                late >= (isSlow(gate) ? 0 : gate.period().toNanos()))
+                        .filter(gate -> late >= recoveryNanos(gate))
                         .toList(),
                 "it has not recovered with the new values");
+    }
+
+    /// How long after the soak time a failing result counts. A run must have begun since then, but a TTL check of a
+    /// program that is down never runs again.
+    private long recoveryNanos(Gate gate) {
+        long period = gate.period().toNanos();
+        return isSlow(gate) ? 0 : Math.clamp(gate.ageNanos(), period, period + RolloutTally.GRACE_NANOS / 2);
     }
 
     private Optional<RolloutNote> failureOf(List<Gate> failed, String remark) {

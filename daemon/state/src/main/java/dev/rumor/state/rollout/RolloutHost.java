@@ -18,6 +18,7 @@ public interface RolloutHost {
     /// @param keys the keys of the rollout that a command applies
     /// @param service the service of a check; empty for a check of the member itself
     /// @param period the interval or the TTL of a check
+    /// @param ageNanos how long ago the run with this result began
     record Gate(
             String name,
             boolean isCommand,
@@ -25,17 +26,22 @@ public interface RolloutHost {
             String detail,
             List<String> keys,
             String service,
-            Duration period) {
+            Duration period,
+            long ageNanos) {
         public Gate(String name, boolean isCommand, Verdict verdict, String detail) {
-            this(name, isCommand, verdict, detail, List.of(), "", Duration.ZERO);
+            this(name, isCommand, verdict, detail, List.of(), "", Duration.ZERO, 0);
         }
 
         public static Gate command(String name, Verdict verdict, String detail, List<String> keys) {
-            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO);
+            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO, 0);
         }
 
         public static Gate check(String name, Verdict verdict, String detail, String service, Duration period) {
-            return new Gate(name, false, verdict, detail, List.of(), service, period);
+            return new Gate(name, false, verdict, detail, List.of(), service, period, 0);
+        }
+
+        public Gate withAge(long nanos) {
+            return new Gate(name, isCommand, verdict, detail, keys, service, period, nanos);
         }
     }
 

@@ -215,7 +215,9 @@ class RolloutUsersTest {
     @Test
     void a_retry_completes_if_the_member_passes_this_time() {
         crashCanary();
+        canary.gates.replaceAll(gate -> gate.withAge(Duration.ofMinutes(1).toNanos()));
         start("bad");
+        cluster.run(10); // the first run with the new value takes longer than the soak time
         canary.isReading = true;
         canary.check(Verdict.PASSING);
         assertEnds(Phase.COMPLETED);
