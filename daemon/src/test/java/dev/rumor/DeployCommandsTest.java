@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -62,6 +63,16 @@ class DeployCommandsTest {
         }
     }
 
+    /// A `watch` that prints ignores an interrupt, so its next change ends it.
+    private static final class InterruptibleOutput extends ByteArrayOutputStream {
+        @Override
+        public void flush() throws IOException {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IOException("interrupted");
+            }
+        }
+    }
+
     @BeforeAll
     void startNode() throws IOException {
         first = nodes.start("n1").ready().join();
@@ -76,6 +87,7 @@ class DeployCommandsTest {
     @AfterEach
     void stopCommands() {
         background.shutdownNow();
+        first.set("use/k", new byte[0]).join();
         background.close();
     }
 
@@ -84,18 +96,18 @@ class DeployCommandsTest {
         nodes.close();
     }
 
-    private Running start(boolean isTerminal, String command, String... more) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
+    private Running start(Set<Integer> terminals, String command, String... more) {
+        ByteArrayOutputStream text = new InterruptibleOutput();
         Stream<String> words = Stream.of((command + " --timeout 2m --node " + address).split(" "))
                 .map(word -> word.replace("DIR", directory.toString()));
         String[] arguments = Stream.concat(words, Stream.of(more)).toArray(String[]::new);
-        Stdio stdio = new Stdio(InputStream.nullInputStream(), text, text, stream -> isTerminal && stream == 1);
+        Stdio stdio = new Stdio(InputStream.nullInputStream(), text, text, terminals::contains);
         return new Running(
                 text, background.submit(() -> Main.commandLine(stdio, Map.of()).execute(arguments)));
     }
 
     private Running start(String command, String... more) {
-        return start(false, command, more);
+        return start(Set.of(), command, more);
     }
 
     private String run(int expectedCode, String command) throws Exception {
@@ -129,8 +141,8 @@ class DeployCommandsTest {
         assertThat(run(0, deploy + " --dry-run")).isEqualTo("""
             - git/edited  1
             + git/edited  2\\u001b[2J
-            - git/gone  1
             + git/new  1
+            - git/gone  1
             would deploy 3 keys (1 to delete), 1 unchanged
               nobody uses: git/edited
               nobody uses: git/gone
@@ -223,9 +235,10 @@ class DeployCommandsTest {
     @Test
     void onlyProgramsCountAsUsers() throws Exception {
         run(0, "set use/k 1");
-        start(true, "watch use/").awaitText("use/k");
-        start(true, "get use/k").end(0);
-        start(true, "list use/").end(0);
+        start(Set.of(1), "watch use/").awaitText("use/k");
+        start(Set.of(1), "get use/k").end(0);
+        start(Set.of(1), "list use/").end(0);
+        start(Set.of(0, 2), "list").end(0);
         for (String command : List.of("export use/", "history use/k", "get use/k --stable", "get use/k --history")) {
             run(0, command);
         }

@@ -234,6 +234,11 @@ final class OutputNames {
         command(n1, "schema set", "edited", "--json-schema=schema.json");
         command(n1, "schema list");
         command(n1, "schema delete", "edited");
+        addResponse(
+                "PUT /v1/schemas/PATTERN",
+                n1.send("PUT", "/v1/schemas/PATTERN?format=number", "", BodyHandlers.ofString()));
+        request("GET /v1/schemas", "");
+        request("DELETE /v1/schemas/PATTERN", "");
     }
 
     /// The hosts and their states depend on timing, so only the first and the last line of a deployment count.
@@ -242,6 +247,9 @@ final class OutputNames {
         command(n1, "set", "deployed", "1");
         command(n1, "get", "deployed");
         command(n1, "usage", "deployed");
+        request("GET /v1/usage/ID", "", "deployed");
+        String body = "{\"changes\":[{\"key\":\"deployed\",\"value\":\"2\"}],\"allow_untested\":true}";
+        addResponse("POST /v1/deployments", n1.send("POST", "/v1/deployments?dry_run", body, BodyHandlers.ofString()));
         command(n1, "deploy --dry-run", "keys.env", "--allow-untested");
         String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address();
         try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {

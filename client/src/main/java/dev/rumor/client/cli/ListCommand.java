@@ -51,13 +51,18 @@ public final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (RumorClient client = node.connect(node.identity(stdio.printsToTerminal()))) {
+        try (RumorClient client = node.connect(node.identity(isForPerson()))) {
             client.forEachKey(prefix, json ? value -> stdio.out().println(JsonFormat.value(value)) : this::addRow);
             table.print(stdio.out());
         } finally {
             stdio.out().flush(); // after a failure, the output must not end within a line
         }
         return ExitCode.DONE.number();
+    }
+
+    /// One `rumor list | less` must not make the host a user of all keys, which could then not be deployed.
+    private boolean isForPerson() {
+        return stdio.printsToTerminal() || (!json || prefix.isEmpty()) && stdio.isInteractive();
     }
 
     private void addRow(KeyValue value) {

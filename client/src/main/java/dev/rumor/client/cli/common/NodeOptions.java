@@ -70,8 +70,8 @@ public final class NodeOptions {
     }
 
     /// A command that passes values to a program or a file uses the keys. A person at a terminal only looks at them.
-    public ClientIdentity identity(boolean printsToTerminal) {
-        return new ClientIdentity("rumor " + spec.name(), printsToTerminal);
+    public ClientIdentity identity(boolean isForPerson) {
+        return new ClientIdentity("rumor " + spec.name(), isForPerson);
     }
 
     /// Opens a connection, and waits briefly for a daemon that is starting. A refused connection has carried no

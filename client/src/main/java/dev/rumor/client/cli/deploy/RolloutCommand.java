@@ -75,6 +75,6 @@ public abstract class RolloutCommand implements Callable<Integer> {
     /// @throws RumorException unless the rollout has succeeded
     void follow(RolloutReport first, boolean isOwn) {
         RolloutReport end = new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json)).follow(first, isOwn);
-        new RolloutOutcome(node, stdio).report(end);
+        new RolloutOutcome(node, stdio, json).report(end);
     }
 }

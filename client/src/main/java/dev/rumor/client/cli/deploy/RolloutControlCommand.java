@@ -89,9 +89,7 @@ final class RolloutControlCommand extends RolloutCommand {
 
     private void undo(RumorClient client) {
         RolloutReport report = client.undoRollout(id, message.text());
-        print(
-                RolloutJson.status(report),
-                "rollout " + id + " undone: restored " + RolloutText.keys(report.status(), RolloutText.MAX_NAMES));
+        print(RolloutJson.status(report), "rollout " + id + " undone: its keys have their previous values");
     }
 
     /// Another end of the rollout can win against the request.

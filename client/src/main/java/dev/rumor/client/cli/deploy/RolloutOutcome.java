@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Explains the end of a rollout on standard error.
 @NullMarked
-record RolloutOutcome(NodeOptions node, Stdio stdio) {
+record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json) {
 
     /// The hosts of a stage usually fail for the same reason.
     private static final int MAX_EXPLAINED_HOSTS = 3;
@@ -48,8 +48,9 @@ record RolloutOutcome(NodeOptions node, Stdio stdio) {
         throw RumorException.failed(RolloutText.result(end));
     }
 
+    /// JSON has the same facts, and its result remains the last line.
     private void warn(String problem, List<String> keys) {
-        if (!keys.isEmpty()) {
+        if (!json && !keys.isEmpty()) {
             stdio.printError("warning: " + problem + RolloutText.list(keys));
         }
     }

@@ -26,9 +26,12 @@ final class RolloutText {
     /// Empty unless the rollout is paused.
     static String hint(RolloutReport report) {
         String id = report.id();
-        String next = report.awaitsApproval() ? "approve " + id : "resume " + id + " --tolerate N";
+        if (report.awaitsApproval()) {
+            // The reason already names the command for the approval.
+            return "; 'rumor rollout abort " + id + "' ends it";
+        }
         return report.status().state() == RolloutStatus.State.PAUSED
-                ? "; see 'rumor rollout " + next + "' and 'rumor rollout abort " + id + "'"
+                ? "; see 'rumor rollout resume " + id + " --tolerate N' and 'rumor rollout abort " + id + "'"
                 : "";
     }
 

@@ -65,7 +65,7 @@ final class UsagePrinter {
         return isPrefix ? key + "*" : key;
     }
 
-    /// The caller escapes the lines. Output has a margin, so that it cannot imitate a line of Rumor or of a CI system.
+    /// The caller escapes the lines. Output has a margin, so that it cannot imitate a line of Rumor.
     static List<String> failures(KeyUsage.Host host) {
         List<String> lines = new ArrayList<>();
         for (KeyUsage.Client client : host.clients()) {
