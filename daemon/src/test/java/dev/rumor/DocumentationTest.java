@@ -31,10 +31,36 @@ class DocumentationTest {
     private static final Stdio SILENT =
             Stdio.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 
+    private static final Set<String> UPGRADE_PAGES = Set.of("docs/upgrading.md", "docs/release-0.1.md");
+
+    /// Matches "release 0.2" and "members of 0.3", but neither "0.2 ms" nor a complete version such as "0.4.0".
+    private static final Pattern RELEASE = Pattern.compile(
+            "(?i)\\b(rumor|releases?|version|of|from|before|since|below|at|is)(]\\([^)]*\\))?\\s+0\\.\\d\\b"
+                    + "(?!\\.\\d|\\s+(%|m?s\\b|[KM]i?B))");
+
+    @Test
+    void onlyTheUpgradePagesNameReleases() {
+        assertThat(DocumentationPage.all())
+                .extracting(DocumentationPage::name)
+                .filteredOn(name -> RELEASE.matcher(Checkout.read(name)).find())
+                .containsExactlyInAnyOrderElementsOf(UPGRADE_PAGES);
+    }
+
+    @Test
+    void theIndexListsAllPages() {
+        Stream<String> pages = DocumentationPage.all().stream()
+                .map(DocumentationPage::name)
+                .filter(name -> name.startsWith("docs/") && !name.equals("docs/README.md"))
+                .map(name -> name.substring("docs/".length()));
+        assertThat(pages).isSubsetOf(DocumentationPage.read("docs/README.md").links());
+    }
+
     @Test
     void allLinksAreValid() {
         List<String> broken = new ArrayList<>();
-        for (DocumentationPage page : DocumentationPage.all()) {
+        List<DocumentationPage> pages = new ArrayList<>(DocumentationPage.all());
+        pages.add(DocumentationPage.read("CHANGELOG.md"));
+        for (DocumentationPage page : pages) {
             for (String link : page.links()) {
                 if (!link.matches("https?://.*") && !exists(page, link)) {
                     broken.add(page.name() + ": " + link);

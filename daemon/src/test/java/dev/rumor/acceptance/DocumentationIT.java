@@ -1,12 +1,11 @@
 package dev.rumor.acceptance;
 
+import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +19,9 @@ class DocumentationIT {
 
     private static final String README = "README.md";
 
+    /// `-Dpages='keys|deploy'` runs only these pages.
+    private static final String PAGES = System.getProperty("pages", "");
+
     @TempDir
     Path directory;
 
@@ -29,6 +31,7 @@ class DocumentationIT {
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
                 .filter(page -> !page.name().equals(README))
+                .filter(page -> page.name().matches("docs/(" + PAGES + ")\\.md") || PAGES.isEmpty())
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
     }
@@ -56,14 +59,26 @@ class DocumentationIT {
         }
     }
 
+    /// Replaces the `npm install` of a reader with the versions of the lock file.
+    private static Path npmPackages() {
+        ExternalTool npm = ExternalTool.required("npm");
+        Path project = Checkout.ROOT.resolve("daemon/src/test/browser");
+        if (!Files.exists(project.resolve("node_modules/@openfeature"))) {
+            npm.run("", "ci", "--silent", "--prefix", project.toString());
+        }
+        return project.resolve("node_modules");
+    }
+
     private void run(DocumentationPage page) throws IOException {
         Path home = Files.createDirectories(directory.resolve(page.name()));
-        // A program whose first line names its file belongs to the examples.
-        for (DocumentationPage.Block program : page.blocks("python").toList()) {
-            Matcher name = Pattern.compile("# (\\w+\\.py)\n").matcher(program.text());
-            if (name.lookingAt()) {
-                Files.writeString(home.resolve(name.group(1)), program.text());
+        for (DocumentationPage.Block block : page.blocks()) {
+            if (!block.file().isEmpty()) {
+                Files.createDirectories(home.resolve(block.file()).getParent());
+                Files.writeString(home.resolve(block.file()), block.text());
             }
+        }
+        if (page.blocks("js").anyMatch(block -> !block.file().isEmpty())) {
+            Files.createSymbolicLink(home.resolve("node_modules"), npmPackages());
         }
         try (ExampleTerminals terminals = new ExampleTerminals(home)) {
             page.blocks("console").flatMap(block -> block.examples().stream()).forEach(terminals::run);

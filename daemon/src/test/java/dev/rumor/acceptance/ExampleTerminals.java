@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,11 +30,13 @@ final class ExampleTerminals implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String INTERRUPT = "^C";
+    private static final String OMITTED = "...";
     private static final String HOME = "/home/ada";
     private static final int NODES = 5;
 
     private static final Pattern KEEPS_RUNNING = Pattern.compile(
-            "\\./rumor (cluster|daemon|watch|tail(?!.* --limit)).*|curl .*-N.*|python3 web.*", Pattern.DOTALL);
+            "\\./rumor (cluster|daemon|watch|tail(?!.* --limit)).*|curl .*-N.*|(python3 web|node shop).*",
+            Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
 
@@ -82,6 +85,9 @@ final class ExampleTerminals implements AutoCloseable {
     void run(DocumentationPage.Example example) {
         if (KEEPS_RUNNING.matcher(example.command()).matches()) {
             runInBackground(example);
+        } else if (example.command().startsWith("./rumor deploy")) {
+            // A second attempt would hide the result of the first.
+            compare(example);
         } else {
             // A record may need some time to reach the node that the command reads from.
             await().atMost(TIMEOUT).untilAsserted(() -> compare(example));
@@ -112,11 +118,26 @@ final class ExampleTerminals implements AutoCloseable {
     private void compare(DocumentationPage.Example example) {
         try (Program program = start(example.command())) {
             program.exitCode();
-            List<String> output = output(program);
-            assertThat(normalize(output)).as(example.command()).isEqualTo(normalize(example.output()));
+            List<String> output = omit(output(program), normalize(example.output()));
+            assertThat(normalize(output))
+                    .as(() -> example.command() + " printed " + output(program))
+                    .isEqualTo(normalize(example.output()));
             IntStream.range(0, output.size())
                     .forEach(k -> recordReplacements(example.output().get(k), output.get(k)));
         }
+    }
+
+    /// Where the page has `...`, puts this in place of the output before the next expected line.
+    private static List<String> omit(List<String> output, List<String> expected) {
+        List<String> shown = new ArrayList<>(output);
+        for (int k = 0; k + 1 < expected.size() && k < shown.size(); k++) {
+            int count = normalize(shown.subList(k, shown.size())).indexOf(expected.get(k + 1));
+            if (expected.get(k).equals(OMITTED) && count >= 0) {
+                shown.subList(k, k + count).clear();
+                shown.add(k, OMITTED);
+            }
+        }
+        return shown;
     }
 
     /// The program may print more than the page shows, such as its log.

@@ -31,8 +31,9 @@ public record DocumentationPage(String name, List<Block> blocks, List<String> li
     private static final List<String> OTHER_PAGES =
             List.of("README.md", "CONTRIBUTING.md", "deploy/README.md", "deploy/release.md");
 
+    /// @param file the path under which the reader saves it, or empty; it follows the language
     /// @param line the number of its first line, starting at 1
-    public record Block(String language, String text, int line) {
+    public record Block(String language, String file, String text, int line) {
 
         /// The commands of a `console` block. Each begins with `$ `, and its output follows.
         public List<Example> examples() {
@@ -91,7 +92,8 @@ public record DocumentationPage(String name, List<Block> blocks, List<String> li
         @Override
         public void visit(FencedCodeBlock block) {
             int line = block.getSourceSpans().getFirst().getLineIndex() + 1;
-            blocks.add(new Block(block.getInfo(), block.getLiteral(), line));
+            String[] info = block.getInfo().split(" ", 2);
+            blocks.add(new Block(info[0], info.length == 2 ? info[1] : "", block.getLiteral(), line));
         }
 
         @Override
