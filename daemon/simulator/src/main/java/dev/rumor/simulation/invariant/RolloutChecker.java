@@ -175,7 +175,7 @@ public final class RolloutChecker implements SimulationObserver {
         }
     }
 
-    /// A member of a later stage can replace a canary that has left the cluster.
+    /// A member of a later stage can replace a canary that has left the cluster, or fill an empty first stage.
     private void checkTurn(Origin member, Model rollout) {
         Violation.unless(
                 rollout.audience.mayShow(member) && rollout.stages.containsKey(member),
@@ -185,7 +185,8 @@ public final class RolloutChecker implements SimulationObserver {
         if (!selected(rollout, rollout.reachedStage + 1).contains(member)) {
             rollout.substitutes.add(member);
             long vacancies =
-                    rollout.stages.keySet().stream().filter(departed::contains).count();
+                    rollout.stages.keySet().stream().filter(departed::contains).count()
+                            + (selected(rollout, 1).isEmpty() ? 1 : 0);
             Violation.unless(
                     rollout.substitutes.size() <= vacancies * Math.max(1, rollout.audience.maxGroups()),
                     "%s shows the staged values of %s outside the reached stages",

@@ -275,6 +275,13 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
 
     private void receive(SimulatedHost host, String id, Trial trial) {
         trial.received = OptionalLong.of(simulation.now());
+        if (isDown(host)) { // the check fails once more before the program can recover
+            simulation.scheduleAfter(Duration.ZERO, () -> {
+                if (host.isUp() && !host.isPaused()) {
+                    host.gatesChanged();
+                }
+            });
+        }
         if (program(host).trait() != Program.Trait.UNGATED) {
             simulation.scheduleAfter(trial.reaction.delay, () -> runGate(host, id, trial));
         }

@@ -118,6 +118,10 @@ public final class DeploymentRun {
         if (random.nextBoolean()) {
             operator.undo();
             count.accept("undo");
+        } else {
+            start(changes, List.of(), null, _ -> Harm.NONE);
+            expectEnd(Phase.COMPLETED);
+            count.accept("no change");
         }
     }
 

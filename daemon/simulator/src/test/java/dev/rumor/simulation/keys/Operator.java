@@ -66,7 +66,9 @@ final class Operator implements SimulationObserver {
         exposures = new Exposures(
                 applications,
                 id(),
-                next.changes().stream().filter(this::isNew).map(Draft::key).toList());
+                RolloutChecker.stagedChanges(host, next).stream()
+                        .map(Draft::key)
+                        .toList());
         if (!applications.start(host, id(), next, reaction)) {
             throw new Violation(id() + " is refused: "
                     + host.replica().rollouts().preview(next).refusal());

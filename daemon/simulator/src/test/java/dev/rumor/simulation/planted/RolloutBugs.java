@@ -16,14 +16,14 @@ final class RolloutBugs {
                     "rollouts: members of later stages show the staged values",
                     1,
                     "state/rollout/Rollout.java",
-                    "targets.get(k).stage() <= stage;",
-                    "targets.get(k).stage() <= stage + 1;"),
+                    "target.stage() <= stage",
+                    "target.stage() <= stage + 1"),
             new PlantedBug(
                     "rollouts: a stage begins while members of the previous one are soaking",
                     1,
                     "state/rollout/RolloutTally.java",
-                    "&& hosts(HostPhase.SOAKING).isEmpty() && !isTooSilent()",
-                    "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
+                    "&& hosts(HostPhase.SOAKING).isEmpty()",
+                    "&& !hosts(HostPhase.HEALTHY).isEmpty()"),
             new PlantedBug(
                     "rollouts: a rollout tolerates one silent member too many",
                     1,
@@ -33,18 +33,18 @@ final class RolloutBugs {
             new PlantedBug(
                     "rollouts: a gate without a result counts as passing",
                     10,
-                    "state/rollout/RolloutParticipant.java",
-                    "arePassing &= gate",
-                    "arePassing |= gate"),
+                    "state/rollout/RolloutGates.java",
+                    "== Verdict.PASSING || isDispensable(gate)",
+                    "!= Verdict.FAILING"),
             new PlantedBug(
                     "rollouts: a member that is cut off counts as healthy",
                     1,
                     "state/rollout/RolloutSoak.java",
-                    ">= neededPeers",
+                    ">= neededNow()",
                     ">= 0"),
             new PlantedBug(
                     "rollouts: a member returns to the staged values after a restart",
-                    12,
+                    2,
                     "state/rollout/RolloutNotes.java",
                     "notes.putAll(RolloutNote.decode(saved.rollouts()));",
                     "RolloutNote.decode(saved.rollouts());"),
@@ -74,9 +74,9 @@ final class RolloutBugs {
                     "marks.containsAll(marksIn(cursor))"),
             new PlantedBug(
                     "rollouts: a member ignores a failed gate until its next alarm",
-                    12,
+                    1,
                     "state/rollout/RolloutEngine.java",
-                    "index.running().forEach(participant::checkGates);",
+                    "index.running().forEach(each -> participant.checkGates(each, origin));",
                     ""),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
@@ -95,7 +95,85 @@ final class RolloutBugs {
                     1,
                     "state/rollout/RolloutParticipant.java",
                     "!rollout.isRunning() && !rollout.isCompleting()",
-                    "!rollout.whySuperseded().isEmpty() && !rollout.isCompleting()"));
+                    "!rollout.whySuperseded().isEmpty() && !rollout.isCompleting()"),
+            new PlantedBug(
+                    "rollouts: a member that uses no key takes part",
+                    1,
+                    "state/rollout/RolloutUsers.java",
+                    "|| candidate.strongest == Use.UNKNOWN;",
+                    "|| !candidate.strongest.isUser();"),
+            new PlantedBug(
+                    "rollouts: the checks of an unknown member count without a read",
+                    10,
+                    "state/rollout/RolloutGates.java",
+                    "target.role().isRequired() || !received.isEmpty()",
+                    "true"),
+            new PlantedBug(
+                    "rollouts: the worst user is the canary",
+                    3,
+                    "state/rollout/RolloutStages.java",
+                    "Stream.of(unselected(failed), canaries(), rest)",
+                    "Stream.of(unselected(failed), rest.reversed())"),
+            new PlantedBug(
+                    "rollouts: a group gets more members before another has a canary",
+                    34,
+                    "state/rollout/RolloutStages.java",
+                    "if (!indexes.isEmpty()",
+                    "if (false"),
+            new PlantedBug(
+                    "rollouts: a retry goes to another member",
+                    3,
+                    "state/rollout/EarlierFailures.java",
+                    "withSomeValues.contains(member)",
+                    "false"),
+            new PlantedBug(
+                    "rollouts: a deployment ignores the check that an earlier attempt has broken",
+                    1,
+                    "state/rollout/RolloutUsers.java",
+                    "failures.gates(name),",
+                    "List.of(),"),
+            new PlantedBug(
+                    "rollouts: a fix fails because its program is down",
+                    1,
+                    "state/rollout/RolloutGates.java",
+                    "failing.add(gate.name());",
+                    "holding.add(gate.name());"),
+            new PlantedBug(
+                    "rollouts: a key counts as tested without a read",
+                    1,
+                    "state/rollout/RolloutGates.java",
+                    "hasCheck && received.get(k)",
+                    "hasCheck"),
+            new PlantedBug(
+                    "rollouts: a deployment does not wait for its approval",
+                    7,
+                    "state/rollout/RolloutWriter.java",
+                    "&& !rollout.lacksApproval()",
+                    ""),
+            new PlantedBug(
+                    "rollouts: a deployment ignores its deadline",
+                    15,
+                    "state/rollout/RolloutWriter.java",
+                    "if (isOverdue && ",
+                    "if (false && "),
+            new PlantedBug(
+                    "rollouts: a member that has left is awaited",
+                    3,
+                    "state/rollout/RolloutTally.java",
+                    "hasDeparted.test(origin)",
+                    "false"),
+            new PlantedBug(
+                    "rollouts: a clean restart fails a rollout",
+                    2,
+                    "state/rollout/RolloutNotes.java",
+                    "SOAKING && !isComplete",
+                    "SOAKING"),
+            new PlantedBug(
+                    "rollouts: a rollout writes unchanged values",
+                    14,
+                    "state/rollout/RolloutTally.java",
+                    "definition.changedItems()",
+                    "definition.items()"));
 
     private RolloutBugs() {}
 }
