@@ -229,7 +229,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
                 .orElseThrow();
         Program program = program(host);
         if (program.trait() == Program.Trait.UNKNOWN || !services.isEmpty() && !services.contains(program.service())) {
-            return Checks.NONE;
+            return new Checks(false, 0, 0, program.trait() == Program.Trait.MAINTENANCE);
         }
         int own = program.hasCheck() ? 1 : 0;
         int passing = isDown(host) ? 0 : own;

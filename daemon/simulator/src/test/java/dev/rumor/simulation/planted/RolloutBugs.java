@@ -173,7 +173,13 @@ final class RolloutBugs {
                     14,
                     "state/rollout/RolloutTally.java",
                     "definition.changedItems()",
-                    "definition.items()"));
+                    "definition.items()"),
+            new PlantedBug(
+                    "rollouts: a link that is replaced after a restart counts as lost contact",
+                    1018,
+                    "state/rollout/RolloutSoak.java",
+                    "nanos >= linksSettleNanos &&",
+                    ""));
 
     private RolloutBugs() {}
 }

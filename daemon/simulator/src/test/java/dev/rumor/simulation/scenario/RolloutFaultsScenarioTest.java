@@ -126,15 +126,19 @@ class RolloutFaultsScenarioTest {
     @Test
     void aMemberDoesNotMixARolloutWithItsPredecessor() {
         start(3, ROOMY);
-        startRollout(0, "first", LONG, put("a", "first"), Draft.delete("absent"));
-        cluster.runUntil(() -> staged("a") != null);
+        startRollout(0, "first", LONG, Draft.delete("absent")); // staged, because nothing else changes
+        RolloutEngine member = cluster.host(1).replica().rollouts();
+        cluster.runUntil(() -> !member.staged().isEmpty());
         stall(0, 1, 900);
         promote("first");
 
         startRollout(2, "second", LONG, put("absent", "second"), put("b", "second"));
         cluster.runUntil(() -> staged("b") != null);
 
-        assertThat(cluster.get(1, "a")).isEqualTo("first");
+        assertThat(member.status("first").orElseThrow().phase().hasEnded()).isTrue();
+        assertThat(member.staged().byKey().values())
+                .hasSize(2)
+                .allMatch(each -> each.attributes().rollout().equals("second"));
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class Members {
     private final Map<Origin, Long> removals = new LinkedHashMap<>();
 
     /// The part of [#removals] that the member or an operator has decided.
-    private final Set<Origin> departed = new TreeSet<>();
+    private final Map<Origin, Removal.Reason> departed = new TreeMap<>();
 
     /// The members whose values are hidden, with the version of their entry. They stay hidden until this node
     /// reaches the member or gets a newer entry, because a restarted node may not know that they are absent.
@@ -63,13 +63,18 @@ public final class Members {
         known.add(removal.origin());
         removals.put(removal.origin(), removal.removedMillis());
         if (removal.reason() == Removal.Reason.LEFT || removal.reason() == Removal.Reason.EVICTED) {
-            departed.add(removal.origin());
+            departed.put(removal.origin(), removal.reason());
         }
     }
 
     /// Whether the member has left or was evicted. A removal for absence does not count, because a fault causes it.
     public boolean hasDeparted(Origin origin) {
-        return departed.contains(origin);
+        return departed.containsKey(origin);
+    }
+
+    /// Whether the member itself has announced its departure.
+    public boolean hasLeft(Origin origin) {
+        return departed.get(origin) == Removal.Reason.LEFT;
     }
 
     /// Returns whether this node had removed the member. It undoes a removal that too few members have confirmed.
@@ -113,7 +118,7 @@ public final class Members {
             List<Origin> byAge = new ArrayList<>(removals.keySet());
             byAge.sort(Comparator.<Origin, Long>comparing(removals::get).thenComparing(Comparator.naturalOrder()));
             byAge.subList(0, byAge.size() - context.options().keptRemovals()).forEach(removals::remove);
-            departed.retainAll(removals.keySet());
+            departed.keySet().retainAll(removals.keySet());
         }
     }
 

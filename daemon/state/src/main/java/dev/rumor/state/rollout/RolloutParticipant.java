@@ -134,7 +134,7 @@ final class RolloutParticipant {
         long now = context.nanos();
         soak.proceed(now, gates.arePassing());
         if (soak.hasLostContact(now)) { // a member announces its stop just before its links close
-            soak.membersChanged(context.status(), members::hasDeparted);
+            soak.membersChanged(context.status(), members::hasLeft);
         }
         if (soak.hasLostContact(now)) {
             withdraw(rollout, LOST_CONTACT);
@@ -155,7 +155,7 @@ final class RolloutParticipant {
     }
 
     private RolloutSoak newSoak(Rollout rollout) {
-        return new RolloutSoak(rollout, clock, context.status(), context.nanos());
+        return new RolloutSoak(rollout, clock, context.status(), context.nanos(), readyNanos);
     }
 
     /// A member that returns can still lack the end of the rollout.
@@ -253,7 +253,7 @@ final class RolloutParticipant {
 
     /// Call this every few seconds.
     void update(Status status, Set<String> known) {
-        soaks.values().forEach(each -> each.membersChanged(status, members::hasDeparted));
+        soaks.values().forEach(each -> each.membersChanged(status, members::hasLeft));
         notes.update(known);
     }
 

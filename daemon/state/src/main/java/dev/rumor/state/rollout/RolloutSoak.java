@@ -28,6 +28,9 @@ final class RolloutSoak {
     /// A larger cluster can be a tree, in which the number of connections changes without a failure.
     private static final int MAX_MESH = 64;
 
+    /// After a start, both ends dial, so the first link can close before its replacement opens.
+    private final long linksSettleNanos;
+
     private final ClusterClock clock;
     private final long durationNanos;
     private long beganNanos;
@@ -41,7 +44,8 @@ final class RolloutSoak {
     private long nextProbe;
     private long firstProbe = Long.MAX_VALUE;
 
-    RolloutSoak(Rollout rollout, ClusterClock clock, Status status, long nanos) {
+    RolloutSoak(Rollout rollout, ClusterClock clock, Status status, long nanos, long readyNanos) {
+        this.linksSettleNanos = readyNanos + PROBE_NANOS;
         this.clock = clock;
         this.presentBefore = List.copyOf(Rollout.presentMembers(status));
         this.neededPeers = status.members().size() > MAX_MESH ? 1 : Math.ceilDiv(clock.linkedMembers(), 2);
@@ -64,9 +68,9 @@ final class RolloutSoak {
         return nextProbe;
     }
 
-    /// Members that have left the cluster are not missing. One must still answer, because a member that is cut off
-    /// can remove all others.
-    void membersChanged(Status status, Predicate<Origin> hasDeparted) {
+    /// Members that have left the cluster are not missing. After other removals, one must still answer, because a
+    /// member that is cut off can evict all others.
+    void membersChanged(Status status, Predicate<Origin> hasLeft) {
         Set<Origin> stopped = new TreeSet<>();
         status.members().stream()
                 .map(MemberStatus::member)
@@ -74,7 +78,7 @@ final class RolloutSoak {
                 .forEach(each -> stopped.add(each.origin()));
         stopped.removeIf(each -> each.equals(status.origin()));
         excused = (int)
-                presentBefore.stream().filter(hasDeparted.or(stopped::contains)).count();
+                presentBefore.stream().filter(hasLeft.or(stopped::contains)).count();
         int members = status.members().size();
         neededPeers = Math.min(neededPeers, Math.max(1, members / 2));
         hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore.size() - excused, members);
@@ -86,7 +90,7 @@ final class RolloutSoak {
 
     boolean hasLostContact(long nanos) {
         return hasLostMajority
-                || clock.linkedMembers() < neededNow()
+                || nanos >= linksSettleNanos && clock.linkedMembers() < neededNow()
                 || nanos - ANSWER_NANOS >= firstProbe && !isComplete();
     }
 
