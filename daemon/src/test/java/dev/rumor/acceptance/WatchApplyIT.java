@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
+import dev.rumor.client.KeyUsage.CommandState;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.deploy.Checkout;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -141,6 +143,49 @@ class WatchApplyIT {
         assertThat(pids()).hasSize(1).allMatch(WatchApplyIT::isRunning);
     }
 
+    /// The daemon writes more than a pipe can hold.
+    @Test
+    void aDaemonCanStillWriteAfterItsWatcherWasKilled() throws IOException {
+        set("a", "1");
+        start("--exec '(until [ -e go ]; do sleep 0.1; done; seq 50000 && seq 50000 >&2 && echo ok >done) &"
+                + " echo $! >pids; false'");
+        awaitLog("failed: the command ended with exit code 1");
+        List<Long> helpers = ProcessHandle.of(watch.pid())
+                .orElseThrow()
+                .children()
+                .map(ProcessHandle::pid)
+                .toList();
+        watch.close();
+        Files.createFile(home.resolve("go"));
+        awaitFile("done", "ok\n");
+        await().untilAsserted(() -> assertThat(helpers).isNotEmpty().noneMatch(WatchApplyIT::isRunning));
+        assertThat(watch.outputLines()).hasSize(50_000);
+        assertThat(watch.errorLines()).hasSize(50_001);
+    }
+
+    @Test
+    void aRevertDeletesAFileWhileTheWatcherAndTheProgramAreDown() throws IOException {
+        set("deleted", "1");
+        Instant before = client.get(prefix() + "deleted").orElseThrow().time();
+        await().until(() -> Instant.now().isAfter(before.plusMillis(1)));
+        set("reverted", "1");
+        start("--halt-on-failure 1");
+        await().until(() -> result().endsWith(" ok"));
+        watch.stop();
+        assertThat(daemon.startCommand("revert", "--prefix", prefix(), "--to", before.toString())
+                        .exitCode())
+                .isZero();
+        client.delete(prefix() + "deleted");
+
+        start("--halt-on-failure 1 --retry --spread 10ms --exec 'test -e up'");
+        awaitLog("the reverted files stay");
+        assertThat(home.resolve("out/reverted")).doesNotExist();
+        awaitFile("out/deleted", "1");
+        Files.createFile(home.resolve("up"));
+        await().until(() -> result().endsWith(" ok"));
+        assertThat(home.resolve("out/deleted")).doesNotExist();
+    }
+
     @Test
     void aTimeoutStopsTheChildrenAndLaterChangesApply() {
         set("a", "stuck");
@@ -235,6 +280,47 @@ class WatchApplyIT {
                 await().until(() -> watch.outputLines().contains("b  3"));
                 assertThat(watch.outputLines()).containsExactly("a  1", "a  2", "b  3");
             }
+        }
+    }
+
+    @Test
+    void usageShowsEachResultAndSharesOutputOnlyOnRequest() throws IOException {
+        Path secret = Files.writeString(home.resolve("secret"), ClusterSecrets.generate());
+        String[] security = {"--secret-file=" + secret, "--access-file=" + home.resolve("access")};
+        Path reader = token("reader", "get a", security);
+        Path admin = token("operator", "admin", security);
+        String command = "--exec=cat '" + home + "/out/a'; grep -q good '" + home + "/out/a'";
+        try (DaemonProcess secured =
+                new DaemonProcess(home, "n1", DaemonProcess.freePorts(1).getFirst(), List.of(), security)) {
+            secured.start().awaitReady();
+            assertThat(secured.startCommand("set", "--token-file=" + admin, "a/a", "bad")
+                            .exitCode())
+                    .isZero();
+            watch = secured.startCommand("watch", "a/", "--token-file=" + reader, "--write=" + home + "/out", command);
+            awaitResult(secured, admin, CommandState.FAILED, "bad");
+            awaitResult(secured, reader, CommandState.FAILED, "");
+            watch.stop();
+
+            watch = secured.startCommand(
+                    "watch", "a/", "--token-file=" + reader, "--write=" + home + "/out", command, "--share-output");
+            awaitResult(secured, reader, CommandState.FAILED, "bad");
+            secured.kill();
+            secured.start().awaitReady();
+            awaitResult(secured, reader, CommandState.FAILED, "bad");
+            assertThat(secured.startCommand("set", "--token-file=" + admin, "a/a", "good")
+                            .exitCode())
+                    .isZero();
+            awaitResult(secured, reader, CommandState.APPLIED, "");
+            await().until(watch::outputLines, List.of("badgood")::equals);
+        }
+    }
+
+    private static void awaitResult(DaemonProcess node, Path token, CommandState state, String output) {
+        ConnectOptions options = new ConnectOptions(Duration.ofMinutes(5), Credentials.token(token));
+        try (RumorClient asking = RumorClient.connect(Address.parse(node.address()), options)) {
+            await().untilAsserted(() -> assertThat(asking.usage("a/a", false).hosts().getFirst().clients().stream()
+                            .flatMap(each -> each.command().stream()))
+                    .anyMatch(each -> each.state() == state && each.output().equals(output)));
         }
     }
 
