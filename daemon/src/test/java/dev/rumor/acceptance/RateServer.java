@@ -19,19 +19,34 @@ final class RateServer implements AutoCloseable {
     static final String KEY = "limits/rate";
     static final String BAD = "oops";
 
+    enum Effect {
+        /// The server answers with errors until it reads another value.
+        ERRORS,
+        /// The server reads and answers nothing from then on.
+        CRASH,
+        /// Each connection starts the crashed server again, as with the socket activation of systemd.
+        CRASH_AND_RESTART
+    }
+
     record Seen(String value, long nanos) {}
 
     private final List<Seen> seen = new CopyOnWriteArrayList<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Thread reader;
+    private volatile Thread reader;
+    private volatile Effect ofBadValue = Effect.ERRORS;
 
     /// @param effect receives each new value
     RateServer(int consulPort, Consumer<String> effect) throws IOException {
         server.createContext("/", exchange -> {
-            awaitReader(consulPort);
-            exchange.sendResponseHeaders(value().equals(BAD) ? 500 : 200, -1);
+            if (ofBadValue == Effect.CRASH_AND_RESTART && !reader.isAlive()) {
+                reader = Thread.ofVirtual().start(() -> follow(consulPort, effect));
+            }
+            if (reader.isAlive()) {
+                awaitReader(consulPort);
+                exchange.sendResponseHeaders(value().equals(BAD) ? 500 : 200, -1);
+            }
             exchange.close();
         });
         server.start();
@@ -42,10 +57,14 @@ final class RateServer implements AutoCloseable {
     private void awaitReader(int consulPort) throws IOException {
         try {
             for (HttpResponse<String> shown = query(consulPort, "0");
-                    shown.statusCode() == 200 && !shown.body().equals(value());
+                    reader.isAlive()
+                            && shown.statusCode() == 200
+                            && !shown.body().equals(value());
                     shown = query(consulPort, "0")) {
                 LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
             }
+        } catch (IOException daemonIsDown) {
+            // The server continues with its last value.
         } catch (InterruptedException closed) {
             throw new IOException(closed);
         }
@@ -66,12 +85,19 @@ final class RateServer implements AutoCloseable {
                     effect.accept(response.body());
                     seen.add(new Seen(response.body(), System.nanoTime()));
                 }
+                if (ofBadValue != Effect.ERRORS && value().equals(BAD)) {
+                    return;
+                }
             } catch (IOException daemonIsDown) {
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             } catch (InterruptedException closed) {
                 return;
             }
         }
+    }
+
+    void setEffectOfBadValue(Effect effect) {
+        ofBadValue = effect;
     }
 
     int port() {
