@@ -213,6 +213,8 @@ final class OutputNames {
 
     /// The output of a rollout that advances depends on timing. These rollouts stay in one stage until they end.
     private void useRollouts() {
+        // A stage selects only the users of the key.
+        List.of(n1, n2, n3).forEach(each -> each.get("/v1/keys/staged"));
         for (String end : List.of("rollout abort", "rollout promote")) {
             List<String> start = List.of(
                     "rollout", "start", "staged", "1", "--stages=all", "--soak=1h", "--json", "--node=" + n1.address());
