@@ -5,7 +5,6 @@ import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
 import dev.rumor.api.KeyView;
-import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Schemas;
@@ -69,7 +68,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
         this.members = new MemberRequests(parts, client);
     }
 
-    /// @param request may throw a [NodeException]
+    /// @param request may throw a [dev.rumor.api.NodeException]
     <T> CompletableFuture<T> start(Consumer<Answer<T>> request) {
         return new Answer<T>(parts.node()).run(request);
     }
