@@ -30,8 +30,10 @@ final class RolloutGates {
     private final RolloutNote note;
     private final BitSet received = new BitSet();
 
+    private long receivedNanos = Long.MIN_VALUE;
+
     /// An earlier result says nothing about the value that a program has received last.
-    private long sinceNanos;
+    private final long sinceNanos;
 
     private final List<Gate> counted;
 
@@ -41,12 +43,12 @@ final class RolloutGates {
         this.target = target;
         this.local = local;
         this.note = note;
-        this.sinceNanos = beganNanos;
         for (int k = 0; k < rollout.keys.size(); k++) {
             OptionalLong nanos = local.receivedNanos(rollout.keys.get(k));
             received.set(k, nanos.isPresent());
-            sinceNanos = Math.max(sinceNanos, nanos.orElse(Long.MIN_VALUE));
+            receivedNanos = Math.max(receivedNanos, nanos.orElse(Long.MIN_VALUE));
         }
+        this.sinceNanos = Math.max(beganNanos, receivedNanos);
         this.counted = local.gates(rollout.id, rollout.keys, sinceNanos).stream()
                 .filter(gate ->
                         gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
@@ -91,6 +93,36 @@ final class RolloutGates {
                 "");
     }
 
+    /// A deployment that waits for a read asks for a restart of the program, which interrupts its checks until shortly
+    /// after that read. Returns the note in which these checks have to recover.
+    Optional<RolloutNote> interruption(long nanos) {
+        if (!isAwaited() || note.step() != Step.HEALTHY || !note.tested().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = counted.stream()
+                .filter(gate -> !gate.isCommand() && gate.verdict() == Verdict.FAILING)
+                .filter(gate -> received.isEmpty()
+                        || nanos - gate.ageNanos() - receivedNanos
+                                < gate.period().toNanos())
+                .map(Gate::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(note.withGates(without(note.gates(), names), with(note.failing(), names)));
+    }
+
+    private boolean isAwaited() {
+        return rollout.definition.needsTests() && !target.groups().isEmpty();
+    }
+
+    private static List<String> with(List<String> names, List<String> added) {
+        return Stream.concat(names.stream(), added.stream()).toList();
+    }
+
+    private static List<String> without(List<String> names, List<String> removed) {
+        return names.stream().filter(name -> !removed.contains(name)).toList();
+    }
+
     /// The note with the checks that have begun to pass, and must hold from now on. A deployment also accepts such a
     /// check if the member has no other gate, so that it can test the fix of a program that is down.
     Optional<RolloutNote> recovery() {
@@ -108,16 +140,12 @@ final class RolloutGates {
                 .toList();
         return passing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(note.withGates(
-                        Stream.concat(note.gates().stream(), passing.stream()).toList(),
-                        note.failing().stream()
-                                .filter(name -> !passing.contains(name))
-                                .toList()));
+                : Optional.of(note.withGates(with(note.gates(), passing), without(note.failing(), passing)));
     }
 
     /// The failure of the checks that have not recovered within the soak time and one more run.
     Optional<RolloutNote> missedRecovery(long nanos) {
-        if (note.failing().isEmpty() || !isConcerned()) {
+        if (note.failing().isEmpty() || !isConcerned() || note.step() == Step.HEALTHY && received.isEmpty()) {
             return Optional.empty();
         }
         long late = nanos - sinceNanos - rollout.definition.soak().toNanos();
@@ -195,8 +223,7 @@ final class RolloutGates {
         if (!target.isRetry()) {
             return false;
         }
-        boolean isAwaited = rollout.definition.needsTests() && !target.groups().isEmpty();
-        return target.role() == Role.USER && !isAwaited
+        return target.role() == Role.USER && !isAwaited()
                 || !target.failedGates().isEmpty() && Collections.disjoint(target.failedGates(), note.gates());
     }
 

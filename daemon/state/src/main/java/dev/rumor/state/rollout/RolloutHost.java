@@ -28,10 +28,6 @@ public interface RolloutHost {
             String service,
             Duration period,
             long ageNanos) {
-        public Gate(String name, boolean isCommand, Verdict verdict, String detail) {
-            this(name, isCommand, verdict, detail, List.of(), "", Duration.ZERO, 0);
-        }
-
         public static Gate command(String name, Verdict verdict, String detail, List<String> keys) {
             return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO, 0);
         }

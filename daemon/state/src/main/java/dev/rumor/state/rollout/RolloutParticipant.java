@@ -127,6 +127,8 @@ final class RolloutParticipant {
             soak(rollout, soak, gates);
         } else if (gates.arePassing() && !gates.result().tested().equals(note.tested())) {
             conclude(rollout, gates.result()); // a program can read after the soak time
+        } else {
+            gates.missedRecovery(context.nanos()).ifPresent(failure -> conclude(rollout, failure));
         }
     }
 
@@ -220,6 +222,11 @@ final class RolloutParticipant {
         RolloutSoak soak = soaks.get(rollout.id);
         long since = soak == null ? Long.MIN_VALUE : soak.beganNanos();
         RolloutGates gates = new RolloutGates(rollout, rollout.targets().get(position), local, note, since);
+        Optional<RolloutNote> interruption = gates.interruption(context.nanos());
+        if (interruption.isPresent()) {
+            put(rollout.id, interruption.get());
+            return checkGates(rollout, own);
+        }
         // During the soak time, the values themselves can have caused the maintenance.
         gates.failure()
                 .filter(any -> note.step() == Step.SOAKING
@@ -277,7 +284,8 @@ final class RolloutParticipant {
                 reports.put(each.id, note.asReport());
                 isNew |= published == null
                         || published.step() != note.step()
-                        || !published.tested().equals(note.tested());
+                        || !published.tested().equals(note.tested())
+                        || !published.failing().equals(note.failing());
             }
         }
         return isNew

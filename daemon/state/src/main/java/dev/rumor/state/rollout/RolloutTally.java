@@ -107,7 +107,9 @@ final class RolloutTally {
         } else if (!present.contains(target.origin())) {
             return HostPhase.SILENT;
         } else if (report != null && rollout.isReporter(target.origin())) {
-            return report.hasLeft() ? HostPhase.SILENT : HostPhase.HEALTHY;
+            return report.hasLeft()
+                    ? HostPhase.SILENT
+                    : report.failing().isEmpty() ? HostPhase.HEALTHY : HostPhase.SOAKING;
         }
         return isLate() ? HostPhase.SILENT : HostPhase.SOAKING;
     }

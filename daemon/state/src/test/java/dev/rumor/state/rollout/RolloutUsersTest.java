@@ -397,6 +397,21 @@ class RolloutUsersTest {
     }
 
     @Test
+    void the_restart_for_which_a_deployment_waits_is_a_failure_only_if_the_program_stays_down() {
+        for (Verdict afterStart : List.of(Verdict.PASSING, Verdict.FAILING)) {
+            use(Use.READ, "b", "c", "d");
+            start("value " + afterStart);
+            assertEnds(Phase.RUNNING);
+            canary.check(Verdict.FAILING);
+            cluster.run(3);
+            canary.isReading = true;
+            canary.check(afterStart);
+            assertEnds(afterStart == Verdict.PASSING ? Phase.COMPLETED : Phase.FAILED);
+        }
+        assertThat(reachedBy("value FAILING")).containsExactly("b");
+    }
+
+    @Test
     void an_approval_follows_its_healthy_stage() {
         deployment = new Deployment(false, Duration.ZERO, List.of(0));
         start("new");
