@@ -110,7 +110,7 @@ class DeployIT {
     }
 
     private void register(String service, int number, int port) {
-        CheckDefinition check = CheckDefinition.http("http://127.0.0.1:" + port + "/")
+        CheckDefinition check = CheckDefinition.http("http://127.0.0.1:" + port + "/?check=1")
                 .withInterval(Duration.ofSeconds(1))
                 .withTimeout(Duration.ofMinutes(1));
         try (RumorClient host = inspect(service + number)) {
@@ -264,6 +264,7 @@ class DeployIT {
             for (NginxHost each : sites.values()) {
                 assertThat(each.site()).hasContent(site(page));
                 assertThat(each.page()).isEqualTo(page);
+                assertThat(each.hasPassedTwoChecks()).isTrue();
             }
             assertThat(programs.values()).map(RateServer::value).containsOnly(rate);
         });

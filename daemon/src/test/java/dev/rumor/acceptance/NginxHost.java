@@ -21,6 +21,16 @@ final class NginxHost implements AutoCloseable {
         run -t && if [ -s nginx.pid ]; then run -s reload; else run; fi
         """;
 
+    private static final String SERVER = """
+        log_format status $status;
+        server {
+            listen 127.0.0.1:%d;
+            keepalive_timeout 0;
+            access_log checks status if=$arg_check;
+            location / { include keys/site; }
+        }
+        """;
+
     final int port = DaemonProcess.freePorts(1).getFirst();
 
     private final Path home;
@@ -30,8 +40,7 @@ final class NginxHost implements AutoCloseable {
         ExternalTool.required("nginx");
         this.home = home;
         Files.writeString(
-                Files.createDirectories(home.resolve("conf.d")).resolve("server.conf"),
-                "server { listen 127.0.0.1:" + port + "; keepalive_timeout 0; location / { include keys/site; } }");
+                Files.createDirectories(home.resolve("conf.d")).resolve("server.conf"), SERVER.formatted(port));
         Files.writeString(home.resolve("nginx.conf"), Nginx.CONFIGURATION.replace("daemon off;", ""));
         Path script = Files.writeString(home.resolve("apply"), APPLY);
         watcher = daemon.startCommand("watch", prefix, "--write", home + "/keys", "--exec", "sh '" + script + "'");
@@ -43,6 +52,11 @@ final class NginxHost implements AutoCloseable {
 
     boolean hasSeen(String site) {
         return Assertions.contentOf(home.resolve("seen").toFile()).contains(site);
+    }
+
+    /// The second check proves that the daemon has the result of the first one. The catalogue can lag behind.
+    boolean hasPassedTwoChecks() throws IOException {
+        return Files.readString(home.resolve("checks")).endsWith("200\n200\n");
     }
 
     String page() throws IOException {
