@@ -246,6 +246,8 @@ final class OutputNames {
     /// The hosts and their states depend on timing, so only the first and the last line of a deployment count.
     private void useDeployments() throws IOException {
         Files.writeString(directory.resolve("keys.env"), "deployed=2\n");
+        // The deployment would wait for the next report of this service.
+        command(n1, "service remove", "web");
         command(n1, "set", "deployed", "1");
         command(n1, "get", "deployed");
         command(n1, "usage", "deployed");
@@ -264,6 +266,8 @@ final class OutputNames {
             addFields("json deploy ", parse(deploy.outputLines().getLast()));
             command(n1, "rollout undo ID", id);
         }
+        // The metrics of checks need a service.
+        command(n1, "service add", "web", "--port=80", "--check-ttl=1h");
     }
 
     private int soakingMembers(String rollout) {
