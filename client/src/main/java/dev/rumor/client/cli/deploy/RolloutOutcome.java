@@ -40,8 +40,9 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json) {
                             + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
                             + end.id() + "' reverts it");
         }
-        // A daemon of release 0.3 reports no coverage, and knows no users.
+        // Scripts expect a single line from a plain rollout that has failed.
         if (end.status().state() == RolloutStatus.State.FAILED
+                && end.deployment().isPresent()
                 && !end.coverage().isEmpty()) {
             explainFailure(end);
         }
@@ -58,12 +59,10 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json) {
     private void explainFailure(RolloutReport end) {
         String keys = InputKey.commonPrefix(end.coverage().keySet());
         boolean isPrefix = end.coverage().size() > 1;
-        if (end.deployment().isPresent()) {
-            try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(keys, isPrefix))) {
-                call.await(USAGE_TIME).ifPresent(usage -> printCommands(end.status(), usage));
-            } catch (RumorException e) {
-                stdio.printError("cannot ask for the output of failed commands: " + e.getMessage());
-            }
+        try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(keys, isPrefix))) {
+            call.await(USAGE_TIME).ifPresent(usage -> printCommands(end.status(), usage));
+        } catch (RumorException e) {
+            stdio.printError("cannot ask for the output of failed commands: " + e.getMessage());
         }
         stdio.printError("'rumor usage " + (isPrefix ? "--prefix " : "") + (keys.isEmpty() ? "\"\"" : keys)
                 + "' shows the clients and the output of failed commands");
