@@ -148,6 +148,8 @@ public final class RolloutChecker implements SimulationObserver {
 
     @Override
     public void readinessChanged(SimulatedHost host, boolean isReady) {
+        // A node loads its rollouts now. The plan must be checked before a substitute changes its stages.
+        rollouts.values().forEach(rollout -> checkStage(host, rollout));
         rollouts.values().forEach(rollout -> checkHost(host, rollout));
     }
 
