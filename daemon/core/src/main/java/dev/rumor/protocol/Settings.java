@@ -61,6 +61,11 @@ public record Settings(
             require(minMembers >= 2 && minMembers <= 72, "tree size", minMembers);
             require(fanout >= 2 && fanout <= 64, "tree fanout", fanout);
         }
+
+        /// A cluster with at most this number of members never uses the tree.
+        public int maxMesh() {
+            return minMembers - minMembers / 9;
+        }
     }
 
     /// What a node does when its log has reached [Retention#maxBytes] and some members have not stored the

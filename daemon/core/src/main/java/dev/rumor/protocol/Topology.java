@@ -51,7 +51,7 @@ final class Topology implements Routing {
     private boolean choose() {
         int size = membership.memberCount();
         int limit = settings.tree().minMembers();
-        boolean isSmall = size <= limit - limit / 9 || !settings.hasConnections();
+        boolean isSmall = size <= settings.tree().maxMesh() || !settings.hasConnections();
         if (current == mesh && !isSmall && (size > limit || links.all().stream().anyMatch(link -> link.usesTree))) {
             mesh.stop();
             current = tree;

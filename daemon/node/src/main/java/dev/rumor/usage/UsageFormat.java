@@ -21,7 +21,7 @@ final class UsageFormat {
 
     private static final int VERSION = 1;
 
-    /// What was true when the file was written. The ordinal is part of the format.
+    /// The state of the table at the time of the write. The ordinal is part of the format.
     enum State {
         /// New rows were still arriving, so a crash has probably lost some.
         GROWING,

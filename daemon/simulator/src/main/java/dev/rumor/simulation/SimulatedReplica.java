@@ -311,6 +311,11 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
     }
 
     @Override
+    public int maxMesh() {
+        return host.settings().tree().maxMesh();
+    }
+
+    @Override
     public long nanos() {
         return queue().now();
     }

@@ -60,6 +60,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
         private Verdict verdict = Verdict.PENDING;
         private long soakEnd;
         private boolean hasPassed;
+        private boolean beganDown;
         private int retries;
 
         Trial(List<String> keys, Reaction reaction) {
@@ -261,6 +262,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
 
     private void begin(SimulatedHost host, String id, Trial trial) {
         trials(host).put(id, trial);
+        trial.beganDown = isDown(host);
         trial.soakEnd = simulation.now() + rollouts.get(id).soak.toNanos();
         Use use = trial.keys.isEmpty() ? Use.NONE : program(host).use();
         if (use == Use.POLL) {
@@ -319,12 +321,12 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
             return;
         }
         Harm harm = trial.reaction.harm;
-        boolean wasDown = isDown(host);
+        boolean wasDown = isDown(host) || trial.beganDown;
         boolean fails = harm == Harm.FAILS || harm == Harm.CRASHES || harm == Harm.FAILS_LATER && trial.hasPassed;
         if (fails || !trial.hasPassed) {
             setResult(host, trial, fails);
         }
-        if (fails) { // a program that was down has the whole soak time to recover
+        if (fails) { // the check of a program that was down is no gate, or has time to recover
             Violation.unless(
                     wasDown || !RolloutChecker.shows(host, id), "%s shows %s although its gate fails", host, id);
         } else if (harm != Harm.NONE) {

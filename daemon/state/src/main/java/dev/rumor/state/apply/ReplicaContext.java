@@ -76,6 +76,10 @@ public final class ReplicaContext {
         return inputs.wallMillis();
     }
 
+    public int maxMesh() {
+        return inputs.maxMesh();
+    }
+
     public long diskCapacity() {
         return inputs.diskCapacity();
     }

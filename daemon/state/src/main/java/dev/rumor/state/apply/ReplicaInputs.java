@@ -1,5 +1,6 @@
 package dev.rumor.state.apply;
 
+import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.state.entry.Limits;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,11 @@ public interface ReplicaInputs {
 
     /// Milliseconds since 1970.
     long wallMillis();
+
+    /// See [Settings.Tree#maxMesh].
+    default int maxMesh() {
+        return Settings.Tree.DEFAULT.maxMesh();
+    }
 
     /// False while the log refuses all records because of its disk.
     default boolean isLogWritable() {

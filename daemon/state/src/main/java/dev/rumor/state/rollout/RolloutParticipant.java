@@ -157,7 +157,7 @@ final class RolloutParticipant {
     }
 
     private RolloutSoak newSoak(Rollout rollout) {
-        return new RolloutSoak(rollout, clock, context.status(), context.nanos(), readyNanos);
+        return new RolloutSoak(rollout, clock, context, readyNanos);
     }
 
     /// A member that returns can still lack the end of the rollout.

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ final class RolloutSoak {
     private static final long SPREAD_NANOS = Duration.ofMillis(2).toNanos();
 
     /// A larger cluster can be a tree, in which the number of connections changes without a failure.
-    private static final int MAX_MESH = 64;
+    private final int maxMesh;
 
     /// After a start, both ends dial, so the first link can close before its replacement opens.
     private final long linksSettleNanos;
@@ -44,14 +45,16 @@ final class RolloutSoak {
     private long nextProbe;
     private long firstProbe = Long.MAX_VALUE;
 
-    RolloutSoak(Rollout rollout, ClusterClock clock, Status status, long nanos, long readyNanos) {
+    RolloutSoak(Rollout rollout, ClusterClock clock, ReplicaContext context, long readyNanos) {
+        Status status = context.status();
+        this.maxMesh = context.maxMesh();
         this.linksSettleNanos = readyNanos + PROBE_NANOS;
         this.clock = clock;
         this.presentBefore = List.copyOf(Rollout.presentMembers(status));
-        this.neededPeers = status.members().size() > MAX_MESH ? 1 : Math.ceilDiv(clock.linkedMembers(), 2);
+        this.neededPeers = status.members().size() > maxMesh ? 1 : Math.ceilDiv(clock.linkedMembers(), 2);
         this.durationNanos =
                 rollout.definition.soak().toNanos() + (rollout.position(status.origin()) + 1) * SPREAD_NANOS;
-        restart(nanos);
+        restart(context.nanos());
     }
 
     void restart(long nanos) {
@@ -80,7 +83,7 @@ final class RolloutSoak {
         excused = (int)
                 presentBefore.stream().filter(hasLeft.or(stopped::contains)).count();
         int members = status.members().size();
-        neededPeers = Math.min(neededPeers, Math.max(1, members / 2));
+        neededPeers = Math.min(neededPeers, members > maxMesh ? 1 : Math.max(1, members / 2));
         hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore.size() - excused, members);
     }
 

@@ -59,6 +59,7 @@ final class RolloutCluster {
         final List<String> conflicts = new ArrayList<>();
         Limits limits = TestNode.LIMITS;
 
+        int maxMesh = Integer.MAX_VALUE;
         boolean isReading;
         boolean isInMaintenance;
         private int side;
@@ -204,6 +205,11 @@ final class RolloutCluster {
 
         @Override
         public void warn(String text) {}
+
+        @Override
+        public int maxMesh() {
+            return maxMesh;
+        }
 
         @Override
         public long nanos() {

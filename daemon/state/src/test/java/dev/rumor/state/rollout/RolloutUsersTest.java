@@ -412,6 +412,14 @@ class RolloutUsersTest {
     }
 
     @Test
+    void a_tree_can_close_most_links_of_a_canary() {
+        canary.maxMesh = 5;
+        start("new");
+        LongStream.rangeClosed(1, 5).forEach(link -> canary.occurred(new Event.Disconnected(link)));
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
     void an_approval_follows_its_healthy_stage() {
         deployment = new Deployment(false, Duration.ZERO, List.of(0));
         start("new");
