@@ -11,6 +11,8 @@ import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
+import dev.rumor.state.rollout.RolloutProgress;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.usage.Use;
 import java.time.Duration;
@@ -24,6 +26,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// The programs that use staged values, and their gates. A host must leave values that break its program or its
 /// network.
@@ -50,7 +54,12 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
     /// @param delay time until the gate has its next result
     public record Reaction(Harm harm, Duration delay) {}
 
-    private record Started(List<String> keys, Duration soak, Function<SimulatedHost, Reaction> reaction) {}
+    /// @param mustRecover whether the check of a host is a gate although it fails before the stage
+    private record Started(
+            List<String> keys,
+            Duration soak,
+            Function<SimulatedHost, Reaction> reaction,
+            Predicate<SimulatedHost> mustRecover) {}
 
     /// What a program does with the values of one rollout.
     private static final class Trial {
@@ -60,7 +69,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
         private Verdict verdict = Verdict.PENDING;
         private long soakEnd;
         private boolean hasPassed;
-        private boolean beganDown;
+        private boolean ignoresCheck;
         private int retries;
 
         Trial(List<String> keys, Reaction reaction) {
@@ -108,14 +117,24 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
         if (host.changeRollout(node -> node.start(id, request)) < 0) {
             return false;
         }
+        List<String> keys = RolloutChecker.stagedChanges(host, request).stream()
+                .map(Draft::key)
+                .toList();
+        List<String> failures = host.replica().rollouts().list().stream()
+                .filter(each -> IntStream.range(0, each.values().size())
+                        .anyMatch(k -> each.coverage().get(k) != Coverage.UNCHANGED
+                                && keys.contains(each.values().get(k).key())))
+                .map(RolloutProgress::reason)
+                .toList();
         rollouts.put(
                 id,
                 new Started(
-                        RolloutChecker.stagedChanges(host, request).stream()
-                                .map(Draft::key)
-                                .toList(),
+                        keys,
                         request.soak(),
-                        reaction));
+                        reaction,
+                        other -> !request.services().isEmpty()
+                                || failures.stream()
+                                        .anyMatch(reason -> reason.startsWith(other.name() + ": web failed"))));
         checker.started(host, id, request);
         return true;
     }
@@ -172,6 +191,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
         return trial != null
                 && !trial.cutsOff()
                 && (trial.hasPassed
+                        || trial.ignoresCheck
                         || trial.received.orElse(Long.MAX_VALUE) >= trial.soakEnd
                         || program(host).trait() == Program.Trait.UNGATED);
     }
@@ -262,7 +282,9 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
 
     private void begin(SimulatedHost host, String id, Trial trial) {
         trials(host).put(id, trial);
-        trial.beganDown = isDown(host);
+        trial.ignoresCheck = isDown(host)
+                && program(host).hasCheck()
+                && !rollouts.get(id).mustRecover.test(host);
         trial.soakEnd = simulation.now() + rollouts.get(id).soak.toNanos();
         Use use = trial.keys.isEmpty() ? Use.NONE : program(host).use();
         if (use == Use.POLL) {
@@ -321,7 +343,7 @@ public final class Applications implements SimulatedGates, RolloutChecker.Eviden
             return;
         }
         Harm harm = trial.reaction.harm;
-        boolean wasDown = isDown(host) || trial.beganDown;
+        boolean wasDown = isDown(host) || trial.ignoresCheck;
         boolean fails = harm == Harm.FAILS || harm == Harm.CRASHES || harm == Harm.FAILS_LATER && trial.hasPassed;
         if (fails || !trial.hasPassed) {
             setResult(host, trial, fails);
