@@ -2,7 +2,6 @@ package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -18,7 +17,6 @@ import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,10 +54,7 @@ final class RolloutPlanner {
                 .filter(k -> changesNothing || isChange(all.get(k)))
                 .boxed()
                 .toList();
-        // A member of release 0.3 would ignore the roles.
-        boolean hasRoles =
-                status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
-        this.request = whole.only(kept, hasRoles ? whole.uses() : Collections.emptyMap());
+        this.request = whole.only(kept);
         this.items = kept.stream().map(all::get).toList();
         IntStream.range(0, all.size()).forEach(k -> skipped.put(k, all.get(k).base()));
         kept.forEach(skipped::remove);

@@ -41,9 +41,9 @@ public record RolloutRequest(
     }
 
     /// The request for the changes with these indexes.
-    RolloutRequest only(List<Integer> indexes, Map<String, List<Use>> answers) {
+    RolloutRequest only(List<Integer> indexes) {
         Map<String, List<Use>> kept = new TreeMap<>();
-        answers.forEach(
+        uses.forEach(
                 (member, all) -> kept.put(member, indexes.stream().map(all::get).toList()));
         return new RolloutRequest(
                 indexes.stream().map(changes::get).toList(),

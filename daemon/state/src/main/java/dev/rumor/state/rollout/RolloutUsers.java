@@ -4,6 +4,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.NullMarked;
 final class RolloutUsers {
 
     /// @param uses of each key
-    private record Candidate(Member member, boolean isPresent, List<Use> uses, Use strongest, Checks checks) {
+    private record Candidate(
+            Member member, boolean isPresent, List<Use> uses, Use strongest, Checks checks, boolean hasCommand) {
 
         boolean isAvailable() {
             return isPresent && !checks.isInMaintenance();
@@ -37,7 +39,7 @@ final class RolloutUsers {
         }
 
         boolean hasWorkingGate() {
-            return strongest == Use.COMMAND || checks.passing() > 0;
+            return hasCommand || checks.passing() > 0;
         }
     }
 
@@ -64,9 +66,12 @@ final class RolloutUsers {
     RolloutUsers(RolloutRequest request, Status status, RolloutHost host, EarlierFailures failures) {
         this.request = request;
         this.failures = failures;
+        // A member of release 0.3 would ignore the roles, so the answers then only reveal the commands.
+        boolean hasRoles =
+                status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
         // The starter follows its equals, so that it can still report a value that cuts hosts off.
         this.candidates = status.members().stream()
-                .map(each -> candidate(each, host))
+                .map(each -> candidate(each, host, hasRoles))
                 .sorted(Comparator.comparing((Candidate each) -> !each.isPresent)
                         .thenComparing(each -> !isNamed(each))
                         .thenComparing(each -> !each.hasWorkingGate())
@@ -99,13 +104,14 @@ final class RolloutUsers {
         return isNamed(candidate) ? followedByServices : followed;
     }
 
-    private Candidate candidate(MemberStatus status, RolloutHost host) {
+    private Candidate candidate(MemberStatus status, RolloutHost host, boolean hasRoles) {
         Member member = status.member();
-        int keys = request.changes().size();
+        List<Use> unknown = Collections.nCopies(request.changes().size(), Use.UNKNOWN);
         Checks checks = host.checks(member, request.services());
-        List<Use> uses = request.uses().getOrDefault(member.name(), Collections.nCopies(keys, Use.UNKNOWN));
+        List<Use> answer = request.uses().getOrDefault(member.name(), unknown);
+        List<Use> uses = hasRoles ? answer : unknown;
         boolean isPresent = status.reachability() != Reachability.ABSENT;
-        return new Candidate(member, isPresent, uses, Collections.max(uses), checks);
+        return new Candidate(member, isPresent, uses, Collections.max(uses), checks, answer.contains(Use.COMMAND));
     }
 
     private boolean isNamed(Candidate candidate) {

@@ -473,6 +473,8 @@ class RolloutUsersTest {
     void all_members_count_below_the_cluster_version_of_the_roles() {
         cluster.version = ClusterVersion.V0_3;
         deployment = null;
-        assertThat(plan()).hasSize(6).allMatch(each -> each.endsWith("MEMBER"));
+        cluster.hosts.forEach(each -> each.gates.clear());
+        use(Use.COMMAND, "f");
+        assertThat(plan()).startsWith("0 f MEMBER").hasSize(6).allMatch(each -> each.endsWith("MEMBER"));
     }
 }
