@@ -41,6 +41,7 @@ final class RolloutSoak {
     /// The members of [#presentBefore] that have announced their stop, or have left.
     private int excused;
 
+    private boolean haveAllLeft;
     private boolean hasLostMajority;
     private long nextProbe;
     private long firstProbe = Long.MAX_VALUE;
@@ -82,18 +83,24 @@ final class RolloutSoak {
         stopped.removeIf(each -> each.equals(status.origin()));
         excused = (int)
                 presentBefore.stream().filter(hasLeft.or(stopped::contains)).count();
+        haveAllLeft = excused > 0 && presentBefore.stream().allMatch(hasLeft.or(each -> each.equals(status.origin())));
         int members = status.members().size();
         neededPeers = Math.min(neededPeers, members > maxMesh ? 1 : Math.max(1, members / 2));
         hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore.size() - excused, members);
     }
 
+    /// Peers that restart are no loss of contact, but only an answer shows that the network still works.
     private int neededNow() {
+        return haveAllLeft ? 0 : Math.max(neededLinks(), Math.min(neededPeers, 1));
+    }
+
+    private int neededLinks() {
         return excused == 0 ? neededPeers : Math.min(neededPeers, (presentBefore.size() - excused) / 2);
     }
 
     boolean hasLostContact(long nanos) {
         return hasLostMajority
-                || nanos >= linksSettleNanos && clock.linkedMembers() < neededNow()
+                || nanos >= linksSettleNanos && clock.linkedMembers() < neededLinks()
                 || nanos - ANSWER_NANOS >= firstProbe && !isComplete();
     }
 

@@ -7,6 +7,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
@@ -60,6 +61,7 @@ final class RolloutCluster {
         Limits limits = TestNode.LIMITS;
 
         int maxMesh = Integer.MAX_VALUE;
+        Details details = Details.NONE;
         boolean isReading;
         boolean isInMaintenance;
         private int side;
@@ -164,7 +166,7 @@ final class RolloutCluster {
         public Status status() {
             List<MemberStatus> members = hosts.stream()
                     .map(each -> new MemberStatus(
-                            new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0"),
+                            new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0").withDetails(each.details),
                             isDetected && each.side != side ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
             return new Status(origin, true, members, List.of(), 0, 0, version, List.of());

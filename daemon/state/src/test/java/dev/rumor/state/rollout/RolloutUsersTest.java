@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
@@ -417,6 +418,20 @@ class RolloutUsersTest {
         start("new");
         LongStream.rangeClosed(1, 5).forEach(link -> canary.occurred(new Event.Disconnected(link)));
         assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void a_canary_whose_peers_all_stop_waits_for_an_answer_and_withdraws_without_one() {
+        start("new");
+        cluster.hosts.stream()
+                .filter(each -> each != canary)
+                .forEach(each -> each.details = Details.NONE.with(Details.STOPPED, "true"));
+        cluster.cut(canary);
+        cluster.detect();
+        cluster.run(10);
+        assertThat(canary.get("k")).isEqualTo("new");
+        cluster.run(20);
+        assertThat(canary.get("k")).isEqualTo("old");
     }
 
     @Test
