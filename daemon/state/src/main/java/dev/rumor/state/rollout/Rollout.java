@@ -24,8 +24,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +56,7 @@ final class Rollout {
     /// The entries that selected members show, in the order of the items. They have the id of the definition.
     final List<KeyEntry> staged;
 
+    private final Map<String, KeyEntry> bases = new TreeMap<>();
     private final StateMap map;
 
     /// When this process has learned of the rollout.
@@ -79,6 +83,7 @@ final class Rollout {
         this.definition = RolloutDefinition.decode(entry.value());
         this.knownNanos = nanos;
         this.targets = new ArrayList<>(definition.targets());
+        definition.items().forEach(each -> bases.put(each.key(), each.base()));
         this.keys = definition.keys();
         this.staged = definition.items().stream().map(this::stagedEntry).toList();
     }
@@ -334,9 +339,9 @@ final class Rollout {
     }
 
     /// Whether an earlier write or a rival has won against the final write. A copy of a map reports no conflict.
-    boolean hasLostToEarlierWrite() {
+    boolean hasLostToEarlierWrite(Collection<Rollout> all) {
         KeyEntry end = finalWrite();
-        return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
+        return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version(), all));
     }
 
     /// Whether a plain write that has not seen the final write has won against a write that followed it. The final
@@ -354,18 +359,34 @@ final class Rollout {
     }
 
     /// The rank names the last plain write, even if later rollouts have replaced it.
-    private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
+    private boolean hasLost(KeyEntry value, WriteVersion finalWrite, Collection<Rollout> all) {
         KeyEntry current = map.find(value.key());
         if (current == null) {
             return false;
         }
         Rank own = Rank.of(value);
+        current = ancestor(current, own.undo(), all);
         Rank other = Rank.of(current);
         boolean isRival = !other.rollout().equals(id) && other.compare(own) >= 0 && other.compare(own.undo()) <= 0;
         if (Arrays.equals(current.value(), value.value())) {
             return isRival && other.isUndo(); // that rival has wanted another value, so both rollouts have raced
         }
         return isRival || other.timestamp() > own.timestamp() && other.timestamp() <= finalWrite.timestamp();
+    }
+
+    /// Follows the bases of later rollouts back to this rank, because they can have built on a rival.
+    private static KeyEntry ancestor(KeyEntry entry, Rank limit, Collection<Rollout> all) {
+        Rank rank = Rank.of(entry);
+        return all.stream()
+                .filter(each -> rank.compare(limit) > 0
+                        && each.id.equals(rank.rollout())
+                        && each.bases.containsKey(entry.key()))
+                .map(each -> Objects.requireNonNull(each.bases.get(entry.key())))
+                .filter(base -> Rank.of(base).timestamp() == limit.timestamp()
+                        && Rank.of(base).compare(rank) < 0)
+                .findFirst()
+                .map(base -> ancestor(base, limit, all))
+                .orElse(entry);
     }
 
     /// The writes that restore the keys which still have the final values.

@@ -110,7 +110,7 @@ final class RolloutWriter {
         } else if (note != null && note.step() == RolloutNote.Step.GATE_FAILED) {
             write(tally(rollout).end(RolloutEnd.Cause.FAILED, own.name() + ": " + note.reason()));
         } else if (conflicts.containsKey(rollout.id)
-                || cause == RolloutEnd.Cause.COMPLETED && rollout.hasLostToEarlierWrite()) {
+                || cause == RolloutEnd.Cause.COMPLETED && rollout.hasLostToEarlierWrite(index.all())) {
             if (isAdvancer || own.equals(conflicts.get(rollout.id)) || hasTurn(rollout.id, own)) {
                 write(tally(rollout).end(RolloutEnd.Cause.CONFLICT, "a concurrent write has changed one of the keys"));
             }

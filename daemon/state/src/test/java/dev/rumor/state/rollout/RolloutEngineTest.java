@@ -314,7 +314,7 @@ class RolloutEngineTest {
         KeyEntry end = copy.find(RolloutKeys.end("r", RolloutEnd.Cause.COMPLETED));
         rollout.update(List.of(), 0);
         assertThat(rollout.endEntry()).isEqualTo(end);
-        assertThat(rollout.hasLostToEarlierWrite()).isTrue();
+        assertThat(rollout.hasLostToEarlierWrite(List.of())).isTrue();
     }
 
     @Test

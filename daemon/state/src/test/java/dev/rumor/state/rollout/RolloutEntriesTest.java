@@ -104,7 +104,7 @@ class RolloutEntriesTest {
         Rollout rollout = start();
         starter.write(tally(rollout, Duration.ZERO).finalWrite("").toArray(Draft[]::new));
         rollout.update(List.of(), 0);
-        assertThat(rollout.hasLostToEarlierWrite()).isFalse();
+        assertThat(rollout.hasLostToEarlierWrite(List.of())).isFalse();
         return rollout;
     }
 
@@ -117,7 +117,25 @@ class RolloutEntriesTest {
 
         starter.syncFrom(target);
 
-        assertThat(rollout.hasLostToEarlierWrite()).isTrue();
+        assertThat(rollout.hasLostToEarlierWrite(List.of())).isTrue();
+    }
+
+    @Test
+    void a_final_write_loses_against_a_rival_that_a_later_rollout_has_replaced() throws InvalidStateException {
+        Rollout rollout = complete();
+        Rank rival = Rank.of(target.map.find("k")).finalWrite("rival");
+        target.write(Draft.put("k", "other".getBytes(UTF_8)).with(Attributes.NONE.withRank(rival)));
+        RolloutDefinition.Item item =
+                new RolloutDefinition.Item(target.map.find("k"), "last".getBytes(UTF_8), Attributes.NONE);
+        RolloutDefinition later =
+                new RolloutDefinition("target", List.of(item), List.of("all"), List.of(), Duration.ZERO, 0);
+        target.write(Draft.put(RolloutKeys.definition("later"), later.encode()));
+        target.write(Draft.put("k", item.value()).with(Attributes.NONE.withRank(rival.finalWrite("later"))));
+
+        starter.syncFrom(target);
+
+        Rollout successor = new Rollout(starter.map.find(RolloutKeys.definition("later")), starter.map, 0);
+        assertThat(rollout.hasLostToEarlierWrite(List.of(successor))).isTrue();
     }
 
     @Test
@@ -127,6 +145,6 @@ class RolloutEntriesTest {
         Rank undo = Rank.of(target.map.find("k")).finalWrite("rival").undo();
         starter.receive(target.write(Draft.put("k", "new".getBytes(UTF_8)).with(Attributes.NONE.withRank(undo))));
 
-        assertThat(rollout.hasLostToEarlierWrite()).isTrue();
+        assertThat(rollout.hasLostToEarlierWrite(List.of())).isTrue();
     }
 }
