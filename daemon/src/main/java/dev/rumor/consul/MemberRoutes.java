@@ -18,7 +18,7 @@ import java.util.function.Function;
 final class MemberRoutes {
 
     /// Clients choose their requests by this version. The tag `rumor` has the real one.
-    private static final String CONSUL_VERSION = "1.7.3";
+    private static final String CONSUL_VERSION = "1.21.0";
 
     private static final int ALIVE = 1;
     private static final int FAILED = 4;
