@@ -71,8 +71,10 @@
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
+    <grpc.version>1.85.1</grpc.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-cloud-consul.version>5.1.0</spring-cloud-consul.version>
+    <micronaut.version>4.10.8</micronaut.version>
     <japicmp.version>0.27.0</japicmp.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -82,7 +84,7 @@
     <license-plugin.version>2.7.0</license-plugin.version>
 
     <!-- A regular expression for the modules of netty-all that the packages omit. -->
-    <netty.unused>netty-.*(quic|haproxy|http2|http3|marshalling|memcache|mqtt|protobuf|redis|smtp|socks|stomp|xml|proxy|ocsp|resolver-dns|rxtx|sctp|udt|io_uring).*</netty.unused>
+    <netty.unused>netty-.*(quic|haproxy|http3|marshalling|memcache|mqtt|protobuf|redis|smtp|socks|stomp|xml|proxy|ocsp|resolver-dns|rxtx|sctp|udt|io_uring).*</netty.unused>
 
     <!-- protobuf-java uses Unsafe, and the JVM prints a warning about it by default. -->
     <test.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.fuzzer}</test.jvm>
@@ -352,6 +354,13 @@
         <groupId>io.fabric8</groupId>
         <artifactId>openshift-model-monitoring</artifactId>
         <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>

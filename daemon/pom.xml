@@ -150,6 +150,17 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- This library and the next one are the server for the tests of gRPC checks. -->
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-services</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups</artifactId>
       <scope>test</scope>

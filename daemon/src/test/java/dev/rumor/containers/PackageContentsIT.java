@@ -41,7 +41,7 @@ class PackageContentsIT {
                 .contains("licenses/THIRD-PARTY.txt", "licenses/jackson-core/NOTICE", "licenses/protobuf-java/LICENSE")
                 .contains("licenses/sqlite-jdbc/LICENSE.zentus", "licenses/sqlite-jdbc/NOTICE")
                 .contains("native/Linux/x86_64/libsqlitejdbc.so")
-                .contains("netty-codec-dns", "netty-transport-native-epoll")
+                .contains("netty-codec-dns", "netty-codec-http2", "netty-transport-native-epoll")
                 .doesNotContain("netty-codec-mqtt", "netty-codec-native-quic");
     }
 
