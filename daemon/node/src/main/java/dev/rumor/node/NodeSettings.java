@@ -118,6 +118,11 @@ public final class NodeSettings {
                     "Networks to which health checks may connect, in addition to the addresses of this host.")
             .withDefault(""));
 
+    public static final Setting<Boolean> CHECK_SCRIPTS = NETWORK.add(Setting.flag(
+            "check-scripts",
+            "Run the script checks of the service files, as the user of this process. Requests cannot register"
+                    + " scripts."));
+
     // --- records
 
     public static final SettingGroup RECORDS = new SettingGroup("Records");

@@ -2,10 +2,14 @@ package dev.rumor.services;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 
 /// A range of IP addresses.
 public record IpNetwork(InetAddress address, int prefixBits) {
+
+    private static final IpNetwork UNIQUE_LOCAL = parse("fc00::/7");
 
     /// Parses CIDR notation, or a single address.
     ///
@@ -31,6 +35,26 @@ public record IpNetwork(InetAddress address, int prefixBits) {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException hostName) {
             return Optional.empty();
+        }
+    }
+
+    /// The smallest of the attached networks that has the address, because a container gets another address at each
+    /// start. Otherwise, and for an address that is not private, the address alone.
+    static IpNetwork around(InetAddress address, List<IpNetwork> attached) {
+        byte[] bytes = address.getAddress();
+        boolean isPrivate = address.isSiteLocalAddress() || UNIQUE_LOCAL.contains(address);
+        int bits = attached.stream()
+                .filter(each -> isPrivate && each.prefixBits >= 8 && each.contains(address))
+                .mapToInt(IpNetwork::prefixBits)
+                .max()
+                .orElse(8 * bytes.length);
+        for (int bit = bits; bit < 8 * bytes.length; bit++) {
+            bytes[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
+        }
+        try {
+            return new IpNetwork(InetAddress.getByAddress(bytes), bits);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(e);
         }
     }
 

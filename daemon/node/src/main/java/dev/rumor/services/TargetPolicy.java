@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides to which addresses a check may connect. Any thread can use it.
-final class TargetPolicy {
+public final class TargetPolicy {
 
     private final List<IpNetwork> networks;
     private final List<InetSocketAddress> ownPorts = new CopyOnWriteArrayList<>();
@@ -65,9 +67,37 @@ final class TargetPolicy {
             throw new NodeException(
                     ErrorCode.DENIED,
                     "a check must not connect to " + resolved.getFirst().getHostAddress()
-                            + ", which is not an address of this host; allow its network with --check-networks");
+                            + ", which is not an address of this host; allow it with "
+                            + option(Stream.concat(networks.stream(), networkFor(resolved).stream())
+                                    .toList()));
         }
         return allowed;
+    }
+
+    /// The network that the operator must allow for a check of a host with these addresses; empty for this host.
+    public static Optional<IpNetwork> networkFor(List<InetAddress> resolved) {
+        return resolved.stream().anyMatch(each -> each.isAnyLocalAddress() || isOfThisHost(each))
+                ? Optional.empty()
+                : Optional.of(IpNetwork.around(resolved.getFirst(), attachedNetworks()));
+    }
+
+    /// The option of the daemon that allows these networks.
+    public static String option(List<IpNetwork> networks) {
+        return networks.stream()
+                .map(IpNetwork::toString)
+                .distinct()
+                .collect(Collectors.joining(",", "--check-networks ", ""));
+    }
+
+    private static List<IpNetwork> attachedNetworks() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(each -> each.getInterfaceAddresses().stream())
+                    .map(each -> new IpNetwork(each.getAddress(), each.getNetworkPrefixLength()))
+                    .toList();
+        } catch (SocketException e) {
+            return List.of(); // the single address is a correct proposal too
+        }
     }
 
     private boolean isOwnPort(InetAddress address, int port) {
