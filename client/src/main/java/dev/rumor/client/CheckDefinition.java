@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A health check of an instance or of a member. Other members cannot read the URL, the headers or the body.
+/// A health check of an instance or of a member. Other members cannot read its target or its options.
 ///
 /// A definition is immutable. Each `with` method returns a copy, or throws an [IllegalArgumentException] if the
 /// value is outside the [ServiceLimits].
@@ -22,7 +22,9 @@ public final class CheckDefinition {
     public enum Kind {
         HTTP,
         TCP,
-        TTL;
+        TTL,
+        GRPC,
+        SCRIPT;
 
         /// The name in JSON, for example `http`.
         public String label() {
@@ -47,6 +49,15 @@ public final class CheckDefinition {
         Map<String, List<String>> headers = Map.of();
         String body = "";
         boolean skipVerify;
+        List<String> args = List.of();
+        boolean usesTls;
+        String tlsServerName = "";
+        boolean followsRedirects;
+        int successesBeforePassing = 1;
+        int failuresBeforeCritical = 1;
+
+        /// Zero for the same as `failuresBeforeCritical`.
+        int failuresBeforeWarning;
     }
 
     private final Fields fields;
@@ -55,7 +66,7 @@ public final class CheckDefinition {
         this.fields = fields;
     }
 
-    /// A status of 2xx is passing, 429 is a warning, and everything else is critical, also a redirect.
+    /// A status of 2xx is passing, 429 is a warning, and everything else is critical. See also [#followsRedirects].
     public static CheckDefinition http(String url) {
         return connecting(Kind.HTTP, ServiceLimits.url(url));
     }
@@ -65,6 +76,25 @@ public final class CheckDefinition {
     /// @param address `HOST:PORT`; without a host, `localhost`
     public static CheckDefinition tcp(String address) {
         return connecting(Kind.TCP, address);
+    }
+
+    /// Passing if the standard health service of a gRPC server reports `SERVING`.
+    ///
+    /// @param target `HOST:PORT` for the whole server, or `HOST:PORT/SERVICE`
+    public static CheckDefinition grpc(String target) {
+        return connecting(Kind.GRPC, ServiceLimits.line("the address of a check", target, ServiceLimits.MAX_URL));
+    }
+
+    /// Runs a program without a shell. Exit code 0 is passing, 1 is a warning, and every other is critical.
+    /// A node accepts a script only from its own service files, and refuses it in every request.
+    ///
+    /// @param args the program and its arguments
+    public static CheckDefinition script(List<String> args) {
+        Fields fields = new Fields();
+        fields.kind = Kind.SCRIPT;
+        fields.args = ServiceLimits.arguments(args);
+        fields.timeout = Duration.ofSeconds(30);
+        return new CheckDefinition(fields);
     }
 
     /// The application reports the status. The check becomes critical if there is no report for this time.
@@ -83,18 +113,23 @@ public final class CheckDefinition {
         return check;
     }
 
-    /// The unresolved host and the port of the target; empty for a TTL check.
+    /// The unresolved host and the port of the target; empty for a TTL check and for a script.
     public Optional<InetSocketAddress> endpoint() {
-        if (kind() == Kind.TTL) {
-            return Optional.empty();
-        }
-        String address = kind() == Kind.TCP ? target() : hostAndPort(URI.create(target()));
+        return switch (kind()) {
+            case TTL, SCRIPT -> Optional.empty();
+            case HTTP -> Optional.of(endpoint(hostAndPort(URI.create(target()))));
+            case TCP -> Optional.of(endpoint(target()));
+            case GRPC -> Optional.of(endpoint(target().split("/", 2)[0]));
+        };
+    }
+
+    private static InetSocketAddress endpoint(String address) {
         ServiceLimits.require(address.matches(".*:\\d{1,9}"), "the address of a check must have the form HOST:PORT");
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
-        return Optional.of(InetSocketAddress.createUnresolved(
+        return InetSocketAddress.createUnresolved(
                 colon == 0 ? "localhost" : ServiceLimits.host("the host of a check", address.substring(0, colon)),
-                ServiceLimits.unsignedShort("the port of a check", port, 1)));
+                ServiceLimits.unsignedShort("the port of a check", port, 1));
     }
 
     /// [URI#getHost] refuses underscores, which the names of containers often have.
@@ -108,9 +143,14 @@ public final class CheckDefinition {
         return fields.kind;
     }
 
-    /// The URL or the address; empty for a TTL check.
+    /// The URL or the address; empty for a TTL check and for a script.
     public String target() {
         return fields.target;
+    }
+
+    /// The program and its arguments; empty unless this is a script.
+    public List<String> args() {
+        return fields.args;
     }
 
     /// Zero unless this is a TTL check.
@@ -164,7 +204,7 @@ public final class CheckDefinition {
         return with(copy -> copy.interval = checked);
     }
 
-    /// The default is 10 seconds.
+    /// The default is 10 seconds, and 30 seconds for a script.
     public Duration timeout() {
         return fields.timeout;
     }
@@ -220,13 +260,88 @@ public final class CheckDefinition {
         return with(copy -> copy.body = ServiceLimits.text("the body of a check", body, ServiceLimits.MAX_TOTAL));
     }
 
-    /// Whether an HTTPS check accepts any certificate.
+    /// Whether a check with TLS accepts any certificate.
     public boolean skipVerify() {
         return fields.skipVerify;
     }
 
     public CheckDefinition withSkipVerify(boolean skipVerify) {
         return with(copy -> copy.skipVerify = skipVerify);
+    }
+
+    /// Whether a gRPC or TCP check uses TLS. For an HTTP check, only the URL decides.
+    public boolean usesTls() {
+        return fields.usesTls;
+    }
+
+    public CheckDefinition withTls(boolean usesTls) {
+        ServiceLimits.require(
+                !usesTls || kind() == Kind.GRPC || kind() == Kind.TCP,
+                "only gRPC and TCP checks have a switch for TLS; an HTTP check needs an https:// URL");
+        return with(copy -> copy.usesTls = usesTls);
+    }
+
+    /// The name that a check with TLS sends, and expects in the certificate; empty for the host of the target.
+    public String tlsServerName() {
+        return fields.tlsServerName;
+    }
+
+    public CheckDefinition withTlsServerName(String name) {
+        return with(copy -> copy.tlsServerName = name.isEmpty() ? "" : ServiceLimits.host("the TLS server name", name));
+    }
+
+    /// Whether an HTTP check follows redirects. By default, a redirect is critical.
+    public boolean followsRedirects() {
+        return fields.followsRedirects;
+    }
+
+    public CheckDefinition withFollowRedirects(boolean followsRedirects) {
+        return with(copy -> copy.followsRedirects = followsRedirects);
+    }
+
+    /// The number of consecutive successes that end a failure. The default is 1.
+    ///
+    /// No threshold applies to the first result of a check, or to a TTL check.
+    public int successesBeforePassing() {
+        return fields.successesBeforePassing;
+    }
+
+    public CheckDefinition withSuccessesBeforePassing(int count) {
+        int checked = ServiceLimits.unsignedShort("the number of successes before passing", count, 1);
+        return with(copy -> copy.successesBeforePassing = checked);
+    }
+
+    /// The number of consecutive failures that make the check critical. The default is 1.
+    public int failuresBeforeCritical() {
+        return fields.failuresBeforeCritical;
+    }
+
+    public CheckDefinition withFailuresBeforeCritical(int count) {
+        int checked = ServiceLimits.unsignedShort("the number of failures before critical", count, 1);
+        return withFailures(fields.failuresBeforeWarning, checked);
+    }
+
+    /// The number of consecutive failures that cause a warning. The default is [#failuresBeforeCritical], so that
+    /// there is no warning.
+    public int failuresBeforeWarning() {
+        return fields.failuresBeforeWarning == 0 ? fields.failuresBeforeCritical : fields.failuresBeforeWarning;
+    }
+
+    /// @param count at most [#failuresBeforeCritical], so set that first
+    public CheckDefinition withFailuresBeforeWarning(int count) {
+        int checked = ServiceLimits.unsignedShort("the number of failures before a warning", count, 1);
+        return withFailures(checked, fields.failuresBeforeCritical);
+    }
+
+    private CheckDefinition withFailures(int warning, int critical) {
+        ServiceLimits.require(
+                warning <= critical,
+                "the failures before a warning (" + warning + ") must not exceed the failures before critical ("
+                        + critical + ")");
+        return with(copy -> {
+            copy.failuresBeforeWarning = warning == critical ? 0 : warning;
+            copy.failuresBeforeCritical = critical;
+        });
     }
 
     private CheckDefinition with(Consumer<Fields> change) {
@@ -246,6 +361,13 @@ public final class CheckDefinition {
         copy.headers = fields.headers;
         copy.body = fields.body;
         copy.skipVerify = fields.skipVerify;
+        copy.args = fields.args;
+        copy.usesTls = fields.usesTls;
+        copy.tlsServerName = fields.tlsServerName;
+        copy.followsRedirects = fields.followsRedirects;
+        copy.successesBeforePassing = fields.successesBeforePassing;
+        copy.failuresBeforeWarning = fields.failuresBeforeWarning;
+        copy.failuresBeforeCritical = fields.failuresBeforeCritical;
         change.accept(copy);
         return new CheckDefinition(copy);
     }
@@ -266,7 +388,14 @@ public final class CheckDefinition {
                 method(),
                 headers(),
                 body(),
-                skipVerify());
+                skipVerify(),
+                args(),
+                usesTls(),
+                tlsServerName(),
+                followsRedirects(),
+                successesBeforePassing(),
+                failuresBeforeWarning(),
+                failuresBeforeCritical());
     }
 
     @Override
@@ -281,7 +410,7 @@ public final class CheckDefinition {
 
     @Override
     public String toString() {
-        // The target, the headers and the body can contain secrets.
+        // The target, the arguments, the headers and the body can contain secrets.
         return "CheckDefinition" + List.of(kind(), id(), name());
     }
 }

@@ -20,6 +20,7 @@ public final class ServiceDefinition {
         int port;
         String id = "";
         String address = "";
+        Map<String, TaggedAddress> taggedAddresses = Map.of();
         List<String> tags = List.of();
         Map<String, String> meta = Map.of();
         int weight = 1;
@@ -69,6 +70,15 @@ public final class ServiceDefinition {
     public ServiceDefinition withAddress(String address) {
         String host = address.isEmpty() ? "" : ServiceLimits.host("the address of a service", address);
         return with(copy -> copy.address = ServiceLimits.isWildcard(host) ? "" : host);
+    }
+
+    /// Further addresses, sorted by their names, such as `wan` or `grpc`.
+    public Map<String, TaggedAddress> taggedAddresses() {
+        return fields.taggedAddresses;
+    }
+
+    public ServiceDefinition withTaggedAddresses(Map<String, TaggedAddress> addresses) {
+        return with(copy -> copy.taggedAddresses = ServiceLimits.taggedAddresses(addresses));
     }
 
     public List<String> tags() {
@@ -136,6 +146,7 @@ public final class ServiceDefinition {
         copy.port = fields.port;
         copy.id = fields.id;
         copy.address = fields.address;
+        copy.taggedAddresses = fields.taggedAddresses;
         copy.tags = fields.tags;
         copy.meta = fields.meta;
         copy.weight = fields.weight;
@@ -148,7 +159,17 @@ public final class ServiceDefinition {
 
     private List<Object> values() {
         return List.of(
-                name(), port(), id(), address(), tags(), meta(), weight(), warningWeight(), tagOverride(), checks());
+                name(),
+                port(),
+                id(),
+                address(),
+                tags(),
+                meta(),
+                weight(),
+                warningWeight(),
+                tagOverride(),
+                checks(),
+                taggedAddresses());
     }
 
     @Override

@@ -32,6 +32,8 @@ public final class ServiceLimits {
     /// Of one instance, and of the member itself.
     public static final int MAX_CHECKS = 16;
 
+    public static final int MAX_TAGGED_ADDRESSES = 16;
+
     /// Of one member.
     public static final int MAX_INSTANCES = 16_384;
 
@@ -40,6 +42,9 @@ public final class ServiceLimits {
 
     /// Leaves room for the prefix and the suffix of a default id.
     static final int MAX_CHECK_ID = MAX_ID + 32;
+
+    static final int MAX_URL = 2048;
+    private static final int MAX_ARGUMENTS = 256;
 
     private static final Pattern NAME = Pattern.compile("[\\w.:-]{1," + MAX_NAME + "}");
     private static final Pattern HOST = Pattern.compile("[\\w.-]{1,253}");
@@ -115,7 +120,7 @@ public final class ServiceLimits {
     /// The messages do not repeat the URL, which can contain a secret.
     static String url(String url) {
         String problem = "the URL of a check must have the form http://HOST[:PORT]/PATH or https://HOST[:PORT]/PATH";
-        URI uri = uri(line("the URL of a check", url, MAX_TAG), problem);
+        URI uri = uri(line("the URL of a check", url, MAX_URL), problem);
         require("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()), problem);
         require(uri.getRawAuthority() != null, problem);
         return url;
@@ -137,6 +142,21 @@ public final class ServiceLimits {
         }
         atMost("characters in all tags", total, MAX_TOTAL);
         return PackedTexts.copyOf(tags);
+    }
+
+    static Map<String, TaggedAddress> taggedAddresses(Map<String, TaggedAddress> addresses) {
+        atMost("tagged addresses", addresses.size(), MAX_TAGGED_ADDRESSES);
+        addresses.keySet().forEach(name -> line("the name of a tagged address", name, MAX_NAME));
+        return addresses.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(addresses)));
+    }
+
+    /// An argument can have several lines, as the text after `sh -c` often has.
+    static List<String> arguments(List<String> args) {
+        require(!args.isEmpty() && !args.get(0).isBlank(), "the first argument of a script must name a program");
+        atMost("arguments of a script", args.size(), MAX_ARGUMENTS);
+        String all = text("the arguments of a script", String.join(" ", args), MAX_TOTAL);
+        require(all.indexOf(0) < 0, "the arguments of a script must not contain the character NUL");
+        return PackedTexts.copyOf(args);
     }
 
     static Map<String, String> pairs(String subject, Map<String, String> pairs) {

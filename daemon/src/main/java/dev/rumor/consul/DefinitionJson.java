@@ -4,7 +4,6 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -38,15 +37,12 @@ public final class DefinitionJson {
     }
 
     public static CheckDefinition check(JsonFields json) {
-        for (String name : List.of("SuccessBeforePassing", "FailuresBeforeWarning", "FailuresBeforeCritical")) {
-            if (json.integer(name) < 0 || json.integer(name) > 1) {
-                throw new IllegalArgumentException("the field '" + name + "' must be 0 or 1: Rumor has no thresholds");
-            }
-        }
         json.refuseOthers(
-                "Rumor has HTTP, TCP and TTL checks, and runs no scripts",
+                "Rumor has HTTP, TCP, gRPC, TTL and script checks",
                 ("ID CheckID Name ServiceID Notes Status DeregisterCriticalServiceAfter TTL TCP HTTP Interval Timeout"
-                                + " Method Header Body TLSSkipVerify DisableRedirects OutputMaxSize Token")
+                                + " Method Header Body TLSSkipVerify DisableRedirects OutputMaxSize Token GRPC Args"
+                                + " GRPCUseTLS TCPUseTLS TLSServerName SuccessBeforePassing FailuresBeforeWarning"
+                                + " FailuresBeforeCritical")
                         .split(" "));
         String status = json.text("Status");
         return ofKind(json)
@@ -62,23 +58,39 @@ public final class DefinitionJson {
         String url = json.text("HTTP");
         String address = json.text("TCP");
         Duration ttl = json.duration("TTL");
-        if (Stream.of(url.isEmpty(), address.isEmpty(), ttl.isZero())
+        if (Stream.of(
+                                url.isEmpty(),
+                                address.isEmpty(),
+                                ttl.isZero(),
+                                json.text("GRPC").isEmpty(),
+                                json.texts("Args").isEmpty())
                         .filter(isUnset -> !isUnset)
                         .count()
                 != 1) {
-            throw new IllegalArgumentException("a check needs exactly one of the fields HTTP, TCP and TTL");
+            throw new IllegalArgumentException("a check needs exactly one of the fields HTTP, TCP, GRPC, TTL and Args");
         }
         if (!ttl.isZero()) {
             return CheckDefinition.ttl(ttl);
         }
         String method = json.text("Method");
-        CheckDefinition check = url.isEmpty()
-                ? CheckDefinition.tcp(address)
-                : CheckDefinition.http(url)
-                        .withMethod(method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT))
-                        .withHeaders(json.textsMap("Header"))
-                        .withBody(json.text("Body"))
-                        .withSkipVerify(json.flag("TLSSkipVerify"));
+        CheckDefinition check = !json.texts("Args").isEmpty()
+                ? CheckDefinition.script(json.texts("Args"))
+                : !json.text("GRPC").isEmpty()
+                        ? CheckDefinition.grpc(json.text("GRPC")).withTls(json.flag("GRPCUseTLS"))
+                        : url.isEmpty()
+                                ? CheckDefinition.tcp(address).withTls(json.flag("TCPUseTLS"))
+                                : CheckDefinition.http(url)
+                                        .withMethod(method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT))
+                                        .withHeaders(json.textsMap("Header"))
+                                        .withBody(json.text("Body"))
+                                        .withFollowRedirects(!json.flag("DisableRedirects"));
+        int warning = json.integer("FailuresBeforeWarning");
+        int critical = Math.max(1, json.integer("FailuresBeforeCritical"));
+        check = check.withSkipVerify(json.flag("TLSSkipVerify"))
+                .withTlsServerName(json.text("TLSServerName"))
+                .withSuccessesBeforePassing(Math.max(1, json.integer("SuccessBeforePassing")))
+                .withFailuresBeforeCritical(critical)
+                .withFailuresBeforeWarning(warning == 0 ? critical : warning);
         Duration timeout = json.duration("Timeout");
         return (timeout.isZero() ? check : check.withTimeout(timeout)).withInterval(json.duration("Interval"));
     }

@@ -3,6 +3,8 @@ package dev.rumor.client.protocol;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.TaggedAddress;
+import dev.rumor.proto.client.v2.AddressSpec;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
 import dev.rumor.proto.client.v2.Header;
@@ -10,6 +12,7 @@ import dev.rumor.proto.client.v2.MaintenanceChange;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.ServiceSpec;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,6 +21,10 @@ import org.jspecify.annotations.NullMarked;
 /// Converts a [ServiceChange] to the messages of client.proto, and back.
 @NullMarked
 public final class ServiceMapper {
+
+    /// The protocol has no field for a script, and the node answers its other front ends in the same words.
+    public static final String NO_SCRIPTS = "a request cannot register a script check: put it into a file in"
+            + " --services-dir, and start the daemon with --check-scripts";
 
     private ServiceMapper() {}
 
@@ -66,6 +73,13 @@ public final class ServiceMapper {
     static ServiceSpec toProtobuf(ServiceDefinition service) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
+        service.taggedAddresses()
+                .forEach((name, each) -> spec.putTaggedAddresses(
+                        name,
+                        AddressSpec.newBuilder()
+                                .setAddress(each.address())
+                                .setPort(each.port())
+                                .build()));
         return spec.setName(service.name())
                 .setId(service.id())
                 .setAddress(service.address())
@@ -80,8 +94,12 @@ public final class ServiceMapper {
 
     static ServiceDefinition fromProtobuf(ServiceSpec spec) {
         ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
+        Map<String, TaggedAddress> addresses = new HashMap<>();
+        spec.getTaggedAddressesMap()
+                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
         return base.withId(spec.getId())
                 .withAddress(spec.getAddress())
+                .withTaggedAddresses(addresses)
                 .withTags(spec.getTagsList())
                 .withMeta(spec.getMetaMap())
                 .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
@@ -96,6 +114,8 @@ public final class ServiceMapper {
         CheckSpec.Builder spec = switch (check.kind()) {
             case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
             case TCP -> CheckSpec.newBuilder().setTcp(check.target());
+            case GRPC -> CheckSpec.newBuilder().setGrpc(check.target());
+            case SCRIPT -> throw new IllegalArgumentException(NO_SCRIPTS);
             case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
         };
         check.headers().forEach((name, values) -> {
@@ -113,6 +133,12 @@ public final class ServiceMapper {
                 .setMethod(check.method())
                 .setBody(check.body())
                 .setSkipVerify(check.skipVerify())
+                .setTls(check.usesTls())
+                .setTlsServerName(check.tlsServerName())
+                .setFollowRedirects(check.followsRedirects())
+                .setSuccessesBeforePassing(check.successesBeforePassing())
+                .setFailuresBeforeWarning(check.failuresBeforeWarning())
+                .setFailuresBeforeCritical(check.failuresBeforeCritical())
                 .build();
     }
 
@@ -120,13 +146,15 @@ public final class ServiceMapper {
         CheckDefinition base = switch (spec.getKindCase()) {
             case HTTP -> CheckDefinition.http(spec.getHttp());
             case TCP -> CheckDefinition.tcp(spec.getTcp());
+            case GRPC -> CheckDefinition.grpc(spec.getGrpc());
             case TTL_MS -> CheckDefinition.ttl(Duration.ofMillis(spec.getTtlMs()));
-            case KIND_NOT_SET -> throw new IllegalArgumentException("a check needs a URL, a TCP address or a TTL");
+            case KIND_NOT_SET -> throw new IllegalArgumentException("a check needs a URL, an address or a TTL");
         };
         Map<String, List<String>> headers = spec.getHeadersList().stream()
                 .collect(Collectors.groupingBy(
                         Header::getName, Collectors.mapping(Header::getValue, Collectors.toList())));
-        return base.withId(spec.getId())
+        return withThresholds(base, spec)
+                .withId(spec.getId())
                 .withName(spec.getName())
                 .withServiceId(spec.getServiceId())
                 .withNotes(spec.getNotes())
@@ -138,6 +166,17 @@ public final class ServiceMapper {
                 .withMethod(spec.hasMethod() ? spec.getMethod() : base.method())
                 .withHeaders(headers)
                 .withBody(spec.getBody())
-                .withSkipVerify(spec.getSkipVerify());
+                .withSkipVerify(spec.getSkipVerify())
+                .withTls(spec.getTls())
+                .withTlsServerName(spec.getTlsServerName())
+                .withFollowRedirects(spec.getFollowRedirects());
+    }
+
+    private static CheckDefinition withThresholds(CheckDefinition check, CheckSpec spec) {
+        int critical = spec.hasFailuresBeforeCritical() ? spec.getFailuresBeforeCritical() : 1;
+        return check.withSuccessesBeforePassing(spec.hasSuccessesBeforePassing() ? spec.getSuccessesBeforePassing() : 1)
+                .withFailuresBeforeCritical(critical)
+                .withFailuresBeforeWarning(
+                        spec.hasFailuresBeforeWarning() ? spec.getFailuresBeforeWarning() : critical);
     }
 }

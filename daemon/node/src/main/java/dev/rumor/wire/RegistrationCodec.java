@@ -7,6 +7,8 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.TaggedAddress;
+import dev.rumor.proto.entries.v1.AddressEntry;
 import dev.rumor.proto.entries.v1.CheckEntry;
 import dev.rumor.proto.entries.v1.PrivateCheck;
 import dev.rumor.proto.entries.v1.RegistrationEntry;
@@ -42,6 +44,13 @@ public final class RegistrationCodec {
                     .setWeight(service.weight())
                     .setWarningWeight(service.warningWeight())
                     .setTagOverride(service.tagOverride());
+            service.taggedAddresses()
+                    .forEach((name, each) -> entry.putTaggedAddresses(
+                            name,
+                            AddressEntry.newBuilder()
+                                    .setAddress(each.address())
+                                    .setPort(each.port())
+                                    .build()));
         }
         registration.memberTags().forEach((name, value) -> entry.addTags(name + "=" + value));
         registration.checks().forEach(check -> entry.addChecks(encode(check, encrypt)));
@@ -75,7 +84,14 @@ public final class RegistrationCodec {
                 .setInitialStatus(check.initialStatus().label())
                 .setMethod(check.method())
                 .setBody(check.body())
-                .setSkipVerify(check.skipVerify());
+                .setSkipVerify(check.skipVerify())
+                .setTls(check.usesTls())
+                .setTlsServerName(check.tlsServerName())
+                .setFollowRedirects(check.followsRedirects())
+                .setSuccessesBeforePassing(check.successesBeforePassing())
+                .setFailuresBeforeWarning(check.failuresBeforeWarning())
+                .setFailuresBeforeCritical(check.failuresBeforeCritical())
+                .addAllArgs(check.args());
         check.headers().forEach((name, values) -> values.forEach(value -> fields.addHeaders(name + ":" + value)));
         return fields.build().toByteArray();
     }
@@ -103,7 +119,11 @@ public final class RegistrationCodec {
     }
 
     private static ServiceDefinition service(RegistrationEntry entry) {
+        Map<String, TaggedAddress> addresses = new TreeMap<>();
+        entry.getTaggedAddressesMap()
+                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
         return ServiceDefinition.of(entry.getName(), entry.getPort())
+                .withTaggedAddresses(addresses)
                 .withId(entry.getId())
                 .withAddress(entry.getAddress())
                 .withTags(entry.getTagsList())
@@ -134,6 +154,8 @@ public final class RegistrationCodec {
                 switch (CheckDefinition.Kind.valueOf(state.kind().toUpperCase(Locale.ROOT))) {
                     case HTTP -> CheckDefinition.http(fields.getTarget());
                     case TCP -> CheckDefinition.tcp(fields.getTarget());
+                    case GRPC -> CheckDefinition.grpc(fields.getTarget());
+                    case SCRIPT -> CheckDefinition.script(fields.getArgsList());
                     case TTL -> CheckDefinition.ttl(Duration.ofMillis(fields.getTtlMs()));
                 };
         return check.withId(state.id())
@@ -147,6 +169,12 @@ public final class RegistrationCodec {
                 .withMethod(fields.getMethod())
                 .withHeaders(headers)
                 .withBody(fields.getBody())
-                .withSkipVerify(fields.getSkipVerify());
+                .withSkipVerify(fields.getSkipVerify())
+                .withTls(fields.getTls())
+                .withTlsServerName(fields.getTlsServerName())
+                .withFollowRedirects(fields.getFollowRedirects())
+                .withSuccessesBeforePassing(Math.max(1, fields.getSuccessesBeforePassing()))
+                .withFailuresBeforeCritical(Math.max(1, fields.getFailuresBeforeCritical()))
+                .withFailuresBeforeWarning(Math.max(1, fields.getFailuresBeforeWarning()));
     }
 }
