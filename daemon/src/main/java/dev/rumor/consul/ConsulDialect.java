@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// How Consul's clients send tokens and expect errors.
@@ -37,6 +38,27 @@ public record ConsulDialect(Optional<Rights> loopbackRights) implements Dialect 
         String bearer = "Bearer ";
         String header = token.isEmpty() ? headers.get(HttpHeaderNames.AUTHORIZATION, "") : bearer + token;
         return header.regionMatches(true, 0, bearer, 0, bearer.length()) ? header : null;
+    }
+
+    /// The health indicator of Spring Cloud Consul sends these two requests without its token, and without parameters.
+    ///
+    /// A discovery client must get an error instead, or it would drop all its targets. Watchers send parameters.
+    /// Traefik polls without any, but uses the Go library. The remaining clients get no index to wait for.
+    @Override
+    public Optional<ApiResponse.Full> answerForStranger(
+            Route route, HttpHeaders headers, Map<String, List<String>> parameters) {
+        boolean isDiscovery = !Set.of("token").containsAll(parameters.keySet())
+                || headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Go-http-client");
+        return switch (route.toString()) {
+            case "/v1/status/leader" -> withheld("\"\"");
+            case "/v1/catalog/services" -> isDiscovery ? Optional.empty() : withheld("{}");
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<ApiResponse.Full> withheld(String json) {
+        return Optional.of(
+                ApiResponse.of(200, ApiResponse.JSON, Map.of("X-Consul-Results-Filtered-By-Acls", "true"), json));
     }
 
     @Override

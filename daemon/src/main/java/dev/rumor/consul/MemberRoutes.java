@@ -12,12 +12,13 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.Worker;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Describes the members as Consul agents: `/agent/self`, `/agent/members` and `/status`.
 final class MemberRoutes {
 
-    /// Clients choose their requests by this version. The tag `rumor` has the real one.
+    /// Nomad places jobs with services only at 1.8 or later. The tag `rumor` has the real one.
     private static final String CONSUL_VERSION = "1.21.0";
 
     private static final int ALIVE = 1;
@@ -26,12 +27,16 @@ final class MemberRoutes {
     private MemberRoutes() {}
 
     static void addTo(ConsulRoutes routes, String datacenter) {
+        addTo(routes, datacenter, Optional.empty());
+    }
+
+    static void addTo(ConsulRoutes routes, String datacenter, Optional<Address> dns) {
         JsonShape<CatalogMember> member = member(datacenter);
-        add(routes, "/agent/self", self(datacenter, member), Catalog::self);
+        add(routes, "/agent/self", self(datacenter, member, dns), Catalog::self);
         add(routes, "/agent/members", new JsonShape.ListOf<>(member), Catalog::members);
         // Every node accepts writes, so each one is the leader for its clients.
-        add(routes, "/status/leader", TEXT, MemberRoutes::ownAddress);
-        add(routes, "/status/peers", TEXTS, catalog -> List.of(ownAddress(catalog)));
+        add(routes, "/status/leader", TEXT, catalog -> address(catalog.self()));
+        add(routes, "/status/peers", TEXTS, catalog -> List.of(address(catalog.self())));
     }
 
     private static <T> void add(ConsulRoutes routes, String path, JsonShape<T> shape, Function<Catalog, T> part) {
@@ -42,8 +47,8 @@ final class MemberRoutes {
                         catalog -> Worker.RESPONSES.respond(() -> shape.response(part.apply(catalog)))));
     }
 
-    private static String ownAddress(Catalog catalog) {
-        return new Address(catalog.self().address(), catalog.self().port()).toString();
+    private static String address(CatalogMember member) {
+        return new Address(member.address(), member.port()).toString();
     }
 
     private static JsonShape<CatalogMember> member(String datacenter) {
@@ -79,9 +84,11 @@ final class MemberRoutes {
                 "2");
     }
 
-    private static JsonShape<CatalogMember> self(String datacenter, JsonShape<CatalogMember> member) {
+    private static JsonShape<CatalogMember> self(
+            String datacenter, JsonShape<CatalogMember> member, Optional<Address> dns) {
         JsonShape<CatalogMember> config = new ObjectShape<CatalogMember>()
                 .text("Datacenter", _ -> datacenter)
+                .text("PrimaryDatacenter", _ -> datacenter)
                 .text("NodeName", CatalogMember::name)
                 .text("NodeID", CatalogShapes::nodeId)
                 .text("Revision", self -> "rumor-" + self.version())
@@ -89,12 +96,29 @@ final class MemberRoutes {
                 .text("Version", _ -> CONSUL_VERSION);
         return new ObjectShape<CatalogMember>()
                 .field("Config", config, self -> self)
-                .constant("DebugConfig", "{}")
+                .field("DebugConfig", debugConfig(dns), self -> self)
                 .field("Member", member, self -> self)
-                .field(
-                        "Stats",
-                        new JsonShape.MapOf<>(TEXT_MAP),
-                        self -> Map.of("rumor", Map.of("version", self.version())))
+                .field("Stats", new JsonShape.MapOf<>(TEXT_MAP), MemberRoutes::stats)
                 .field("Meta", TEXT_MAP, CatalogShapes::nodeMeta);
+    }
+
+    /// Nomad reads from these fields that it must place no job with a service mesh here. The port -1 means "off".
+    private static JsonShape<CatalogMember> debugConfig(Optional<Address> dns) {
+        List<String> listeners =
+                dns.map(each -> List.of("tcp://" + each, "udp://" + each)).orElse(List.of());
+        return new ObjectShape<CatalogMember>()
+                .text("AdvertiseAddrLAN", CatalogMember::address)
+                .constant("ConnectEnabled", "false")
+                .field("DNSAddrs", TEXTS, _ -> listeners)
+                .text("DNSDomain", _ -> "consul.")
+                .field("DNSPort", NUMBER, _ -> dns.map(Address::port).orElse(-1))
+                .constant("GRPCPort", "-1")
+                .constant("GRPCTLSPort", "-1");
+    }
+
+    private static Map<String, Map<String, String>> stats(CatalogMember self) {
+        return Map.of(
+                "consul", Map.of("server", "false", "known_servers", "1", "leader_addr", address(self)),
+                "rumor", Map.of("version", self.version()));
     }
 }

@@ -85,11 +85,24 @@ final class AccessControl {
         }
         return Optional.ofNullable(authorization)
                 .map(this::rightsOfHeader)
-                .or(() -> Optional.ofNullable(channel.pipeline().get(SslHandler.class))
-                        .flatMap(handler ->
-                                security.rightsOfCertificate(handler.engine().getSession())))
-                .or(() -> dialect.loopbackRights().filter(rights -> isLoopback(channel)))
+                .or(() -> rightsOfConnection(channel))
                 .orElseThrow(() -> unauthorized("this node requires a token: " + dialect.tokenAdvice()));
+    }
+
+    /// Empty if the request has a token, even an invalid one, or gets rights from its connection.
+    Optional<ApiResponse.Full> answerForStranger(Channel channel, Router.Match request, String authorization) {
+        return needsCredentials(request.route())
+                        && authorization == null
+                        && rightsOfConnection(channel).isEmpty()
+                ? dialect.answerForStranger(request.route(), request.headers(), request.queryParameters())
+                : Optional.empty();
+    }
+
+    private Optional<Rights> rightsOfConnection(Channel channel) {
+        return Optional.ofNullable(channel.pipeline().get(SslHandler.class))
+                .flatMap(
+                        handler -> security.rightsOfCertificate(handler.engine().getSession()))
+                .or(() -> dialect.loopbackRights().filter(rights -> isLoopback(channel)));
     }
 
     private static boolean isLoopback(Channel channel) {

@@ -35,6 +35,12 @@ public interface Dialect {
         return Optional.empty();
     }
 
+    /// A constant answer that replaces the refusal of a request without credentials. The handler does not run.
+    default Optional<ApiResponse.Full> answerForStranger(
+            Route route, HttpHeaders headers, Map<String, List<String>> parameters) {
+        return Optional.empty();
+    }
+
     /// Completes the error for a request without credentials.
     default String tokenAdvice() {
         return "send the header 'Authorization: Bearer VALUE' with the bearer value of a token file, see 'rumor token'";

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -278,6 +279,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         try {
             authorization = server.access.authorization(match);
             server.access.checkEncryption(channel, requested, head);
+            Optional<ApiResponse.Full> constant = server.access.answerForStranger(channel, match, authorization);
+            if (constant.isPresent()) {
+                keepAlive = false;
+                write(constant.get());
+                return false;
+            }
             rights = server.access.authenticate(channel, requested, authorization);
             route = requested;
             return true;

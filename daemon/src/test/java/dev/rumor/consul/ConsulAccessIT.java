@@ -40,7 +40,7 @@ class ConsulAccessIT {
 
     private ConsulPort secured(Map<String, String> more) throws IOException {
         Map<String, String> settings = new HashMap<>(more);
-        String access = "app token " + token.id() + "\napp set app/ get app/";
+        String access = "app token " + token.id() + "\napp set app/ get app/ register web discover web";
         settings.put("secret-file", "" + Files.writeString(directory.resolve("secret"), ClusterSecrets.generate()));
         settings.put("access-file", "" + Files.writeString(directory.resolve("access"), access));
         ConsulPort port = ConsulPort.start("n1", settings);
@@ -82,6 +82,31 @@ class ConsulAccessIT {
             }
             port.ok("DELETE kv/app/inbox/?recurse");
             port.expect(404, "GET kv/app/inbox/a", HEADER, token.bearer());
+        }
+    }
+
+    @Test
+    void onlyTheHealthCheckOfSpringIsAnsweredWithoutAToken() throws IOException {
+        try (ConsulPort port = secured(Map.of())) {
+            port.ok("PUT agent/service/register {'Name':'web'}", HEADER, token.bearer());
+            assertThat(port.send("GET status/leader")).isEqualTo(new Answer(200, "\"\"", 0));
+            assertThat(port.send("GET catalog/services?token=", HEADER, "")).isEqualTo(new Answer(200, "{}", 0));
+            assertThat(port.ok("GET catalog/services", HEADER, token.bearer()).body())
+                    .contains("web");
+
+            String refused = "status/leader?token=wrong catalog/services?token=wrong catalog/services?index=1"
+                    + " catalog/services?stale status/peers catalog/nodes health/service/web agent/self";
+            Stream.of(refused.split(" ")).forEach(path -> port.expect(403, "GET " + path));
+            port.expect(403, "GET catalog/services", "User-Agent", "Go-http-client/1.1");
+        }
+    }
+
+    @Test
+    void theLoopbackRightsAlsoCoverTheRequestsOfTheHealthCheck() throws IOException {
+        try (ConsulPort port = secured(Map.of("consul-loopback-rights", "discover web"))) {
+            port.ok("PUT agent/service/register {'Name':'web'}", HEADER, token.bearer());
+            assertThat(port.ok("GET catalog/services").body()).contains("web");
+            assertThat(port.ok("GET status/leader").body()).contains("127.0.0.1");
         }
     }
 
