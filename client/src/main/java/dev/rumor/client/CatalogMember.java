@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// A member in the catalogue of services.
+/// A member in the catalogue of services, or an [external node][#isExternal].
 ///
 /// @param address the IP address or host name of the member, without port and brackets
 /// @param port the port for other members
@@ -24,6 +24,12 @@ public record CatalogMember(
         boolean isAbsent,
         List<CheckState> checks,
         Instant written) {
+
+    /// Whether this is a host without a daemon. It has no origin, port or version, and is never absent. Its tags are
+    /// its metadata, and its checks have the status that a client has stated.
+    public boolean isExternal() {
+        return origin.isEmpty();
+    }
 
     /// The value of the tag `zone`; empty if the member has none.
     public String zone() {

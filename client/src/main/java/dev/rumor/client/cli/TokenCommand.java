@@ -66,7 +66,7 @@ final class TokenCommand implements Callable<Integer> {
                                 "--allow",
                                 "RIGHTS",
                                 "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX, "
-                                        + "register SERVICE, discover SERVICE, metrics, admin."),
+                                        + "register SERVICE, discover SERVICE, external NODE, metrics, admin."),
                         TokenCommand::parseRights,
                         value -> rights = value)
                 .option(

@@ -29,14 +29,16 @@ public record Rights(String name, List<Rule> rules) {
         REGISTER,
         DISCOVER,
         /// Changes keys only through careful deployments. It includes [#GET].
-        DEPLOY;
+        DEPLOY,
+        /// Changes external nodes. Their services also need [#REGISTER].
+        EXTERNAL;
 
         private boolean includes(Action other) {
             return this == other || this == DEPLOY && other == GET;
         }
 
-        private boolean isAboutServices() {
-            return this == REGISTER || this == DISCOVER;
+        private boolean ignoresCase() {
+            return this == REGISTER || this == DISCOVER || this == EXTERNAL;
         }
 
         @Override
@@ -45,7 +47,7 @@ public record Rights(String name, List<Rule> rules) {
         }
     }
 
-    /// @param text a topic or a service, or the prefix of topics, services or keys
+    /// @param text a topic, a service or a node, or the prefix of such names or of keys
     public record Rule(Action action, String text, boolean isPrefix) {}
 
     public static Rights admin(String name) {
@@ -73,13 +75,17 @@ public record Rights(String name, List<Rule> rules) {
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
                             "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX,"
-                                    + " register SERVICE, discover SERVICE, metrics or admin"));
+                                    + " register SERVICE, discover SERVICE, external NODE, metrics or admin"));
             if (action == Action.METRICS || action == Action.ADMIN) {
                 rules.add(new Rule(action, "", true));
             } else if (rest.hasNext()) {
                 rules.add(parseRule(action, rest.next()));
             } else {
-                String subject = action.isAboutServices() ? "the name of a service" : "a topic or a prefix";
+                String subject = switch (action) {
+                    case REGISTER, DISCOVER -> "the name of a service";
+                    case EXTERNAL -> "the name of a node";
+                    default -> "a topic or a prefix";
+                };
                 throw new IllegalArgumentException("'" + action + "' needs " + subject + "; use * for all");
             }
         }
@@ -95,17 +101,13 @@ public record Rights(String name, List<Rule> rules) {
         return new Rule(action, text, hasStar || action == Action.SET || action.includes(Action.GET));
     }
 
-    /// @param subject a topic, a key or a service; empty for [Action#METRICS] and [Action#ADMIN]
+    /// @param subject a topic, a key, a service or a node; empty for [Action#METRICS] and [Action#ADMIN]
     public boolean allows(Action action, String subject) {
         for (Rule rule : rules) {
-            boolean matches =
-                    (rule.isPrefix() || subject.length() == rule.text().length())
-                            && subject.regionMatches(
-                                    action.isAboutServices(),
-                                    0,
-                                    rule.text(),
-                                    0,
-                                    rule.text().length());
+            boolean matches = (rule.isPrefix()
+                            || subject.length() == rule.text().length())
+                    && subject.regionMatches(
+                            action.ignoresCase(), 0, rule.text(), 0, rule.text().length());
             if (rule.action() == Action.ADMIN || rule.action().includes(action) && matches) {
                 return true;
             }

@@ -42,10 +42,31 @@ public interface Catalog {
 
     CatalogMember self();
 
-    /// Sorted by name. The list keeps its identity while no member changes.
+    /// Without external nodes, sorted by name. The list keeps its identity while no member changes.
     List<CatalogMember> members();
 
     Optional<CatalogMember> member(String name);
+
+    /// The members and the external nodes, sorted by name. The list keeps its identity while no member and no entry of
+    /// an external node changes.
+    default List<CatalogMember> nodes() {
+        return members();
+    }
+
+    /// A member or an external node.
+    default Optional<CatalogMember> node(String name) {
+        return member(name);
+    }
+
+    /// The fields of an external node that [#node] lacks. If they change, its services get new objects.
+    default Optional<ExternalNode> externalNode(String name) {
+        return Optional.empty();
+    }
+
+    /// Like [#externalNode], for a check that this catalogue shows.
+    default Optional<ExternalNode.Check> externalCheck(String node, String id) {
+        return Optional.empty();
+    }
 
     /// Sorted by the name in lower case.
     List<Service> services();
@@ -64,11 +85,11 @@ public interface Catalog {
                 : instances(service);
     }
 
-    /// The instances of one member, sorted by service and id. This method visits all instances.
+    /// The instances of one node, sorted by service and id. This method visits all instances.
     default List<ServiceInstance> instancesOf(CatalogMember member) {
         return services().stream()
                 .flatMap(service -> service.instances().stream())
-                .filter(instance -> instance.member().origin().equals(member.origin()))
+                .filter(instance -> instance.member().name().equals(member.name()))
                 .toList();
     }
 

@@ -62,6 +62,13 @@ public interface Services {
     CompletableFuture<Void> replaceFromFiles(
             List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete);
 
+    /// Changes an external node, which belongs to no member. Needs the cluster version 0.4, the right `external` for
+    /// the node, and `register` for each service that the change affects.
+    CompletableFuture<Void> registerExternal(ExternalNode.Update update);
+
+    /// Removes an instance with its checks; or a check, if the first id is empty; or the whole node, if both are.
+    CompletableFuture<Void> deregisterExternal(String node, String serviceId, String checkId);
+
     /// The registrations of this member that the client may discover or register.
     ///
     /// @param services sorted by id; with the definitions of their checks only if the client may register them

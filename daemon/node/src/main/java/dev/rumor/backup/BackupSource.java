@@ -135,6 +135,7 @@ public final class BackupSource implements AutoCloseable {
     private boolean belongsInBackup(String key) {
         return !SystemKeys.contains(key)
                 || SystemKeys.isRule(key)
+                || SystemKeys.isExternal(key)
                 || key.startsWith(SystemKeys.of(Purges.NAMES))
                 || RolloutKeys.contains(key) && !purgedRollouts.contains(RolloutKeys.idOf(key));
     }

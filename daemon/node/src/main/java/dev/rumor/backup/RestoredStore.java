@@ -115,7 +115,7 @@ final class RestoredStore implements BackupFile.Visitor {
 
     private void add(KeyEntry entry) {
         needed = needed.max(Format.neededFor(entry.key(), entry.attributes()).clusterVersion);
-        if (SystemKeys.isRule(entry.key())) {
+        if (SystemKeys.needsVersion04(entry.key())) {
             needed = needed.max(ClusterVersion.V0_4);
         }
         entries.add(entry);

@@ -1,6 +1,7 @@
 package dev.rumor.requests;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ExternalNode;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.ServiceNames;
@@ -79,6 +80,21 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
             Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
             pass(own().replaceFromFiles(List.copyOf(services), List.copyOf(checks), isComplete), answer);
         });
+    }
+
+    @Override
+    public CompletableFuture<Void> registerExternal(ExternalNode.Update update) {
+        return whenReady(() -> published()
+                .awaitFirst(client)
+                .thenCompose(_ -> update.service().map(this::checkNames).orElseGet(CompletableFuture::allOf))
+                .thenCompose(_ -> parts.services().external().register(client.rights(), update)));
+    }
+
+    @Override
+    public CompletableFuture<Void> deregisterExternal(String node, String serviceId, String checkId) {
+        return whenReady(() -> published()
+                .awaitFirst(client)
+                .thenCompose(_ -> parts.services().external().deregister(client.rights(), node, serviceId, checkId)));
     }
 
     @Override

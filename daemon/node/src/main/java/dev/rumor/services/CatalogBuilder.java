@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.services.ServiceBuilder.Instance;
 import dev.rumor.services.ServiceBuilder.Place;
+import dev.rumor.wire.ExternalEntry;
 import dev.rumor.wire.Registration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class CatalogBuilder {
     record Update(CatalogView catalog, List<String> services) {}
 
     private final CatalogMembers members;
+    private final ExternalHosts external = new ExternalHosts();
 
     /// By member and path.
     private final Map<String, Map<String, Instance>> byMember = new HashMap<>();
@@ -34,11 +36,16 @@ final class CatalogBuilder {
     private final Set<String> outdated = new TreeSet<>();
     private SortedTree<String, Catalog.Service> services = SortedTree.empty();
     private Optional<CatalogView.Members> memberView = Optional.empty();
+    private Optional<CatalogView.Nodes> nodeView = Optional.empty();
     private Instant written = Instant.EPOCH;
     private long revision;
 
     CatalogBuilder(String self, Map<String, String> ownTags) {
         members = new CatalogMembers(self, ownTags);
+    }
+
+    ExternalHosts external() {
+        return external;
     }
 
     void setMembers(List<Status.MemberStatus> list) {
@@ -66,12 +73,19 @@ final class CatalogBuilder {
                     new Place(member, definition.id(), path),
                     definition,
                     entry.orElseThrow().states(),
-                    time);
+                    time,
+                    null);
             ofMember.put(path, added);
             serviceOf(added).put(added);
         } else if (ofMember.isEmpty()) {
             byMember.remove(member);
         }
+    }
+
+    /// See [ExternalHosts#set].
+    void setExternal(String path, Optional<ExternalEntry> entry, Instant time) {
+        written = CatalogService.newer(written, time);
+        external.set(path, entry.orElse(null), time);
     }
 
     /// Returns the service of the instance for a change.
@@ -82,7 +96,7 @@ final class CatalogBuilder {
 
     /// Empty if nothing has changed.
     Optional<Update> build() {
-        boolean haveMembersChanged = refreshMembers();
+        boolean haveNodesChanged = refreshNodes();
         List<String> changed = new ArrayList<>();
         for (String key : outdated) {
             if (rebuild(key)) {
@@ -90,12 +104,22 @@ final class CatalogBuilder {
             }
         }
         outdated.clear();
-        if (!haveMembersChanged && changed.isEmpty()) {
+        if (!haveNodesChanged && changed.isEmpty()) {
             return Optional.empty();
         }
         revision++;
-        return memberView.map(
+        return nodeView.map(
                 view -> new Update(new CatalogView(revision, view, services, written, Rights.ALL), changed));
+    }
+
+    private boolean refreshNodes() {
+        boolean hasChanged = refreshMembers();
+        hasChanged |= external.refresh(
+                name -> memberView.flatMap(view -> view.find(name)).isPresent(), this::serviceOf);
+        if (hasChanged) {
+            nodeView = memberView.map(view -> new CatalogView.Nodes(view, external.shown()));
+        }
+        return hasChanged;
     }
 
     private boolean refreshMembers() {
@@ -109,6 +133,7 @@ final class CatalogBuilder {
             outdated.addAll(byService.keySet());
         }
         for (String name : changed) {
+            external.memberChanged(name);
             byMember.getOrDefault(name, Map.of())
                     .values()
                     .forEach(each -> serviceOf(each).put(each));

@@ -1,14 +1,18 @@
 package dev.rumor.services;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.security.Rights;
+import dev.rumor.services.ExternalHosts.Shown;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The catalogue of one moment for one client.
 final class CatalogView implements Catalog {
@@ -36,23 +40,40 @@ final class CatalogView implements Catalog {
             return isIsolated;
         }
 
-        private Optional<CatalogMember> find(String name) {
+        Optional<CatalogMember> find(String name) {
             return Optional.ofNullable(byName.get(name))
                     .or(() -> Optional.ofNullable(byName.get(key(name))))
                     .or(() -> Optional.ofNullable(byKey.get().get(key(name))));
         }
     }
 
+    /// @param external by [#key]
+    record Nodes(Members members, SortedTree<String, Shown> external, Lazy<List<CatalogMember>> all) {
+
+        Nodes(Members members, SortedTree<String, Shown> external) {
+            this(
+                    members,
+                    external,
+                    new Lazy<>(() -> Stream.concat(
+                                    members.all.get().stream(),
+                                    external.values().stream().map(Shown::node))
+                            .sorted(Comparator.comparing(CatalogMember::name))
+                            .toList()));
+        }
+    }
+
     private final long revision;
+    private final Nodes nodes;
     private final Members members;
     private final SortedTree<String, Service> services;
     private final Instant written;
     private final Rights rights;
 
     /// @param services by [#key]
-    CatalogView(long revision, Members members, SortedTree<String, Service> services, Instant written, Rights rights) {
+    CatalogView(long revision, Nodes nodes, SortedTree<String, Service> services, Instant written, Rights rights) {
         this.revision = revision;
-        this.members = members;
+        this.nodes = nodes;
+        this.members = nodes.members();
         this.services = services;
         this.written = written;
         this.rights = rights;
@@ -65,7 +86,7 @@ final class CatalogView implements Catalog {
     Catalog restrictedTo(Rights client) {
         return client.allows(Rights.Action.DISCOVER, "")
                 ? this
-                : new CatalogView(revision, members, services, written, client);
+                : new CatalogView(revision, nodes, services, written, client);
     }
 
     private boolean isVisible(Service service) {
@@ -90,6 +111,30 @@ final class CatalogView implements Catalog {
     @Override
     public Optional<CatalogMember> member(String name) {
         return members.find(name);
+    }
+
+    @Override
+    public List<CatalogMember> nodes() {
+        return nodes.all().get();
+    }
+
+    @Override
+    public Optional<CatalogMember> node(String name) {
+        return external(name).map(Shown::node).or(() -> member(name));
+    }
+
+    @Override
+    public Optional<ExternalNode> externalNode(String name) {
+        return external(name).map(each -> each.host().node());
+    }
+
+    @Override
+    public Optional<ExternalNode.Check> externalCheck(String node, String id) {
+        return external(node).flatMap(each -> each.host().check(id));
+    }
+
+    private Optional<Shown> external(String name) {
+        return Optional.ofNullable(nodes.external().get(key(name)));
     }
 
     @Override

@@ -24,7 +24,8 @@ final class PendingEntries {
 
     synchronized void add(List<Value> entries) {
         SequencedMap<List<String>, Value> batch = open == null ? new LinkedHashMap<>() : open;
-        entries.forEach(each -> batch.putLast(List.of(each.writer().name(), each.path()), each));
+        entries.forEach(each ->
+                batch.putLast(List.of(each.isExternal() ? "" : each.writer().name(), each.path()), each));
         if (open == null) {
             post.accept(() -> drain(batch));
             open = batch;

@@ -32,8 +32,18 @@ final class ServiceBuilder {
         }
     }
 
-    /// An instance as its member has written it.
-    record Instance(Place place, ServiceDefinition definition, List<CheckState> checks, Instant written) {
+    /// @param details everything that an answer about the instance can show, but that a [ServiceInstance] lacks
+    record External(CatalogMember node, Object details) {}
+
+    /// An instance as it was written.
+    ///
+    /// @param external null for an instance of a member
+    record Instance(
+            Place place,
+            ServiceDefinition definition,
+            List<CheckState> checks,
+            Instant written,
+            @Nullable External external) {
 
         String service() {
             return CatalogView.key(definition.name());
@@ -93,7 +103,9 @@ final class ServiceBuilder {
         boolean differs = false;
         for (Place place : outdated) {
             ServiceInstance view = view(place, ignoresAbsence);
-            if (!Objects.equals(view, views.get(place))) {
+            // An external instance is put only after a change, which its view need not show.
+            if (!Objects.equals(view, views.get(place))
+                    || view != null && view.member().isExternal()) {
                 views = views.with(place, view);
                 differs = true;
             }
@@ -113,6 +125,9 @@ final class ServiceBuilder {
 
     private @Nullable ServiceInstance view(Place place, boolean withoutAbsence) {
         Instance instance = stored.get(place);
+        if (instance != null && instance.external() != null) {
+            return instance.view(instance.external().node(), HealthNotice.NONE, false);
+        }
         CatalogMember member = members.get(place.member());
         HealthNotice notice = members.notice(place.member());
         return instance == null || member == null || NoticeItems.removes(notice, place.id())

@@ -11,6 +11,7 @@ import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.ExternalEntry;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.RegistrationCodec;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -45,6 +47,7 @@ public final class ServiceEngine {
     private final CatalogBuilder builder;
     private final CheckCipher cipher;
     private final LocalServices local;
+    private final ExternalServices external;
     private final EvidenceStore evidence;
     private final OwnHealth health;
     private final RateLimitedLog warnings;
@@ -80,6 +83,12 @@ public final class ServiceEngine {
         RateLimitedLog results = new RateLimitedLog(log::info, System::nanoTime);
         local.onCheckChange(check -> results.log(TerminalText.escape("the check '" + check.id() + "' is "
                 + check.status().label() + (check.output().isEmpty() ? "" : ": " + check.output()))));
+        external = new ExternalServices(builder.external(), catalog, entries, executor);
+        builder.external()
+                .onHidden(
+                        node -> warnings.log(
+                                "a member has the name of the external node '" + node
+                                        + "', and hides its services; rename the member, or remove the node with /v1/catalog/deregister"));
         entries.observe(RegistrationStore.PREFIX, new Changes());
     }
 
@@ -119,6 +128,10 @@ public final class ServiceEngine {
 
     public LocalServices local() {
         return local;
+    }
+
+    public ExternalServices external() {
+        return external;
     }
 
     /// Stops the checks, and fails the requests that wait for a change.
@@ -201,7 +214,11 @@ public final class ServiceEngine {
     }
 
     private void removeAllExcept(List<Value> kept) {
-        kept.forEach(entry -> forget(entry.writer().name(), entry.path()));
+        builder.external()
+                .retain(kept.stream().filter(Value::isExternal).map(Value::path).collect(Collectors.toSet()));
+        kept.stream()
+                .filter(entry -> !entry.isExternal())
+                .forEach(entry -> forget(entry.writer().name(), entry.path()));
         paths.forEach((member, removed) -> removed.forEach(path -> {
             builder.setEntry(member, path, Optional.empty(), Instant.EPOCH);
             if (member.equals(name)) {
@@ -219,6 +236,10 @@ public final class ServiceEngine {
     }
 
     private void apply(Value entry) {
+        if (entry.isExternal()) {
+            applyExternal(entry);
+            return;
+        }
         String member = entry.writer().name();
         Optional<Registration> registration =
                 Optional.ofNullable(entry.value()).flatMap(value -> decode(member, value));
@@ -234,6 +255,17 @@ public final class ServiceEngine {
                     registration,
                     entry.written(),
                     status == null || !entry.writer().equals(status.origin()));
+        }
+    }
+
+    private void applyExternal(Value entry) {
+        try {
+            builder.setExternal(
+                    entry.path(), Optional.ofNullable(entry.value()).map(ExternalEntry::decode), entry.written());
+        } catch (IllegalArgumentException e) {
+            builder.setExternal(entry.path(), Optional.empty(), entry.written());
+            warnings.log("ignoring an invalid external registration by "
+                    + entry.writer().name() + ": " + e.getMessage());
         }
     }
 

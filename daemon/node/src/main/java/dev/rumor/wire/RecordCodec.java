@@ -92,7 +92,8 @@ public final class RecordCodec {
         ClusterVersion forSize = payload.length > Settings.MAX_PAYLOAD ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
         String firstKey =
                 record.changes().isEmpty() ? "" : record.changes().getFirst().key();
-        boolean isInternal = SystemKeys.isOwned(firstKey) || RolloutKeys.contains(firstKey);
+        boolean isInternal =
+                SystemKeys.isOwned(firstKey) || SystemKeys.isExternal(firstKey) || RolloutKeys.contains(firstKey);
         return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize), false, isInternal);
     }
 

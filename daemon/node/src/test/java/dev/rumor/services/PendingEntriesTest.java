@@ -16,7 +16,7 @@ class PendingEntriesTest {
     private final PendingEntries pending = new PendingEntries(tasks::add, applied::add);
 
     private Value add(String member) {
-        Value value = new Value(new Origin(member, 1), "path", new byte[0], Instant.EPOCH);
+        Value value = new Value(new Origin(member, 1), "path", new byte[0], Instant.EPOCH, false);
         pending.add(List.of(value));
         return value;
     }

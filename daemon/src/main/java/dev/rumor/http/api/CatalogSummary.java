@@ -20,7 +20,7 @@ final class CatalogSummary {
     private CatalogSummary() {}
 
     static JsonObject of(Catalog catalog) {
-        Stream<JsonObject> ofMembers = catalog.members().stream().flatMap(each -> failing(each, each.checks()));
+        Stream<JsonObject> ofMembers = catalog.nodes().stream().flatMap(each -> failing(each, each.checks()));
         Stream<JsonObject> ofInstances = catalog.services().stream()
                 .flatMap(service -> service.instances().stream())
                 .flatMap(each -> failing(each.member(), each.checks()));

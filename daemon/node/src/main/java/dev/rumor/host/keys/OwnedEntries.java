@@ -29,17 +29,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Writes and observes the system entries that belong to a member, see [SystemKeys#OWNED]. They survive a restart,
-/// return when a removed member rejoins, and are deleted when it leaves.
+/// return when a removed member rejoins, and are deleted when it leaves. The entries of
+/// [external nodes][SystemKeys#EXTERNAL] take the same way, but belong to no member.
 @NullMarked
 public final class OwnedEntries {
 
     /// @param value null if the entry was deleted. Do not change the array
-    public record Value(Origin writer, String path, byte @Nullable [] value, Instant written) {}
+    public record Value(Origin writer, String path, byte @Nullable [] value, Instant written, boolean isExternal) {}
 
     /// The calls run on the event loop, and begin when the map has the values of the cluster or is too small.
     public interface Observer {
@@ -62,7 +64,7 @@ public final class OwnedEntries {
         List<Value> select(List<KeyEntry> entries) {
             return entries.stream()
                     .map(OwnedEntries::value)
-                    .filter(each -> each.path().startsWith(prefix))
+                    .filter(each -> each.isExternal() || each.path().startsWith(prefix))
                     .toList();
         }
     }
@@ -83,8 +85,8 @@ public final class OwnedEntries {
     private final OptionalLong olderReleaseStopped;
     private HealthNotice firstNotice = HealthNotice.NONE;
 
-    /// The observers receive the entries with this prefix.
-    private String observed = SystemKeys.of(SystemKeys.OWNED);
+    /// The observers receive the entries with these keys.
+    private Predicate<String> observed = _ -> false;
 
     private boolean hasStarted;
     private boolean isReportScheduled;
@@ -119,7 +121,8 @@ public final class OwnedEntries {
 
     // --- observers
 
-    /// Observes the entries of all members whose paths have this prefix. Call it before the node starts.
+    /// Observes the entries of all members whose paths have this prefix, and those of external nodes.
+    /// Call it before the node starts.
     public void observe(String prefix, Observer observer) {
         subscribers.add(new Subscriber(prefix, observer));
     }
@@ -128,9 +131,11 @@ public final class OwnedEntries {
     void readinessChanged() {
         if (replica.isReady()) {
             hasStarted = true;
-            observed = SystemKeys.of(SystemKeys.OWNED);
+            observed = key -> SystemKeys.isOwned(key) || SystemKeys.isExternal(key);
             reportMembers();
-            report(replica.map().listSystem(SystemKeys.OWNED), true);
+            List<KeyEntry> all = new ArrayList<>(replica.map().listSystem(SystemKeys.OWNED));
+            all.addAll(replica.map().listSystem(SystemKeys.EXTERNAL));
+            report(all, true);
         }
     }
 
@@ -138,7 +143,7 @@ public final class OwnedEntries {
     void becameTooSmall(String member, List<KeyEntry> unloaded) {
         if (!hasStarted) {
             hasStarted = true;
-            observed = SystemKeys.ownedBy(member, "");
+            observed = key -> key.startsWith(SystemKeys.ownedBy(member, ""));
             reportMembers();
             List<KeyEntry> own =
                     replica.phase().isUnloaded() ? unloaded : replica.map().listSystem(SystemKeys.OWNED + member + "/");
@@ -149,8 +154,7 @@ public final class OwnedEntries {
     void changed(List<StateEvent> events) {
         List<KeyEntry> changed = new ArrayList<>();
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after)
-                    && after.key().startsWith(observed)) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && observed.test(after.key())) {
                 changed.add(after);
             }
         }
@@ -165,10 +169,15 @@ public final class OwnedEntries {
 
     private static Value value(KeyEntry entry) {
         Origin writer = entry.version().id().origin();
-        String path =
-                entry.key().substring(SystemKeys.ownedBy(writer.name(), "").length());
+        boolean isExternal = SystemKeys.isExternal(entry.key());
+        String prefix = isExternal ? SystemKeys.of(SystemKeys.EXTERNAL) : SystemKeys.ownedBy(writer.name(), "");
+        String path = entry.key().substring(prefix.length());
         return new Value(
-                writer, path, entry.isVisible() ? entry.value() : null, Instant.ofEpochMilli(entry.wallMillis()));
+                writer,
+                path,
+                entry.isVisible() ? entry.value() : null,
+                Instant.ofEpochMilli(entry.wallMillis()),
+                isExternal);
     }
 
     /// Call this on the event loop after each event of the node.
@@ -218,6 +227,18 @@ public final class OwnedEntries {
         List<Draft> drafts = new ArrayList<>();
         changes.forEach((path, value) -> drafts.add(
                 Draft.put(SystemKeys.ownedBy(member, path), value.orElse(null)).with(Lifetime.WHILE_UP)));
+        return write(drafts, isLimited);
+    }
+
+    /// Like [#write(String, Map, boolean)], for the entries of external nodes.
+    public CompletableFuture<Void> writeExternal(Map<String, Optional<byte[]>> changes) {
+        List<Draft> drafts = new ArrayList<>();
+        changes.forEach(
+                (path, value) -> drafts.add(Draft.put(SystemKeys.of(SystemKeys.EXTERNAL + path), value.orElse(null))));
+        return write(drafts, true);
+    }
+
+    private CompletableFuture<Void> write(List<Draft> drafts, boolean isLimited) {
         CompletableFuture<Void> writable = new CompletableFuture<>();
         CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited));
         try {

@@ -97,6 +97,7 @@ public final class LocalWrites {
     private String findProblem(Draft draft, Attributes ofRecord) {
         boolean isLimited = draft.value() != null
                 && !SystemKeys.isOwned(draft.key())
+                && !SystemKeys.isExternal(draft.key())
                 && !RolloutKeys.contains(draft.key())
                 && draft.attributes().rank() == null;
         if (isLimited && draft.value().length > limits.maxValueBytes()) {

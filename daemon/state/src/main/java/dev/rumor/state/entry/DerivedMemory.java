@@ -13,6 +13,9 @@ final class DerivedMemory {
     /// The definition, its places in the indexes, and most of a service that has no other instance.
     private static final int INSTANCE_BYTES = 1_200;
 
+    /// The same for a node, an instance or a check without a member, whose decoded entry is kept too.
+    private static final int EXTERNAL_BYTES = 1_800;
+
     /// A string and the reference to it, without its characters.
     private static final int STRING_BYTES = 44;
 
@@ -31,6 +34,9 @@ final class DerivedMemory {
     static long of(String key, byte @Nullable [] value) {
         if (value == null || !SystemKeys.contains(key)) {
             return 0;
+        }
+        if (SystemKeys.isExternal(key)) {
+            return EXTERNAL_BYTES + 2L * (key.length() + value.length);
         }
         try {
             if (SystemKeys.isOwned(key) && key.startsWith(SERVICES, key.indexOf('/', key.indexOf('/') + 1))) {

@@ -33,11 +33,11 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         this(timestamp, changes, Attributes.NONE);
     }
 
-    /// The oldest version that can decode and obey this record. Release 0.3 would ignore a rule for values.
+    /// The oldest version that can decode and obey this record.
     public ClusterVersion clusterVersion() {
-        boolean isRule =
-                !changes.isEmpty() && SystemKeys.isRule(changes.getFirst().key());
-        return isRule ? ClusterVersion.V0_4 : format().clusterVersion;
+        boolean isNew = !changes.isEmpty()
+                && SystemKeys.needsVersion04(changes.getFirst().key());
+        return isNew ? ClusterVersion.V0_4 : format().clusterVersion;
     }
 
     public boolean hasNoValues() {

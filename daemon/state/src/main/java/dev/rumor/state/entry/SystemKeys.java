@@ -16,6 +16,9 @@ public final class SystemKeys {
     /// The names `schema/PATTERN` are the rules for values.
     public static final String RULES = "schema/";
 
+    /// The names `external/NODE` and `external/NODE/PATH` describe a host without a daemon. Any member writes them.
+    public static final String EXTERNAL = "external/";
+
     private SystemKeys() {}
 
     public static String ownedBy(String member, String path) {
@@ -28,6 +31,15 @@ public final class SystemKeys {
 
     public static boolean isRule(String key) {
         return key.startsWith(PREFIX + RULES);
+    }
+
+    public static boolean isExternal(String key) {
+        return key.startsWith(PREFIX + EXTERNAL);
+    }
+
+    /// Whether release 0.3 would store the entry, but not obey it.
+    public static boolean needsVersion04(String key) {
+        return isRule(key) || isExternal(key);
     }
 
     /// Whether the key belongs to another member than the writer of the entry.
