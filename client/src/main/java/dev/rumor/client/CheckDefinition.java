@@ -333,6 +333,11 @@ public final class CheckDefinition {
         return withFailures(checked, fields.failuresBeforeCritical);
     }
 
+    /// Whether a threshold is above 1.
+    public boolean hasThresholds() {
+        return successesBeforePassing() > 1 || failuresBeforeCritical() > 1;
+    }
+
     private CheckDefinition withFailures(int warning, int critical) {
         ServiceLimits.require(
                 warning <= critical,

@@ -21,23 +21,22 @@ import org.jspecify.annotations.Nullable;
 /// Many short texts in one array. Every member holds the tags and metadata of all instances, and separate strings
 /// would need up to twenty times the size of their text.
 ///
-/// The texts must be valid Unicode, and have at most [ServiceLimits#MAX_TOTAL] characters together, so that a `char`
-/// can hold each offset.
+/// The texts must be valid Unicode.
 @NullMarked
 final class PackedTexts extends AbstractList<String> implements RandomAccess, Serializable {
 
     private static final long serialVersionUID = 1;
 
     private final byte[] utf8;
-    private final char[] ends;
+    private final int[] ends;
 
     private PackedTexts(List<String> texts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        ends = new char[texts.size()];
+        ends = new int[texts.size()];
         int index = 0;
         for (String text : texts) {
             all.writeBytes(text.getBytes(UTF_8));
-            ends[index++] = (char) all.size();
+            ends[index++] = all.size();
         }
         utf8 = all.toByteArray();
     }

@@ -7,6 +7,7 @@ import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
+import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
@@ -603,7 +604,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Adds or replaces an instance of a service on the daemon's member. It remains when this client is closed.
     public void register(ServiceDefinition service) {
-        change(new ServiceChange.Register(Arguments.required(service, "service")));
+        OlderServices.missingFeature(Arguments.required(service, "service")).ifPresent(this::requireRelease04);
+        change(new ServiceChange.Register(service));
     }
 
     /// Removes an instance of the daemon's member with its checks, and returns whether it existed.
@@ -613,7 +615,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Adds or replaces a check of the instance [CheckDefinition#serviceId], or of the daemon's member.
     public void addCheck(CheckDefinition check) {
-        change(new ServiceChange.AddCheck(Arguments.required(check, "check")));
+        OlderServices.missingFeature(Arguments.required(check, "check")).ifPresent(this::requireRelease04);
+        change(new ServiceChange.AddCheck(check));
     }
 
     /// Returns whether the check existed.
@@ -634,6 +637,15 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public void maintenance(String id, boolean enabled, String reason) {
         Arguments.required(id, "id");
         change(new ServiceChange.Maintenance(id, enabled, Arguments.required(reason, "reason")));
+    }
+
+    /// Release 0.2 refuses all services, but 0.3 would ignore the fields that it does not know.
+    private void requireRelease04(String feature) {
+        if (versions().daemon().startsWith("0.3.")) {
+            throw RumorException.of(
+                    ErrorCode.NEEDS_UPGRADE,
+                    address + " runs Rumor 0.3, which does not support " + feature + "; upgrade the daemon");
+        }
     }
 
     private boolean change(ServiceChange change) {

@@ -1,7 +1,9 @@
 package dev.rumor.client;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +22,10 @@ public final class ServiceDefinition {
         int port;
         String id = "";
         String address = "";
-        Map<String, TaggedAddress> taggedAddresses = Map.of();
+
+        /// Each value has the form `PORT ADDRESS`, see [PackedTexts].
+        Map<String, String> taggedAddresses = Map.of();
+
         List<String> tags = List.of();
         Map<String, String> meta = Map.of();
         int weight = 1;
@@ -74,11 +79,22 @@ public final class ServiceDefinition {
 
     /// Further addresses, sorted by their names, such as `wan` or `grpc`.
     public Map<String, TaggedAddress> taggedAddresses() {
-        return fields.taggedAddresses;
+        if (fields.taggedAddresses.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, TaggedAddress> addresses = new TreeMap<>();
+        fields.taggedAddresses.forEach((name, text) -> {
+            String[] parts = text.split(" ", 2);
+            addresses.put(name, new TaggedAddress(parts[1], Integer.parseInt(parts[0])));
+        });
+        return Collections.unmodifiableMap(addresses);
     }
 
     public ServiceDefinition withTaggedAddresses(Map<String, TaggedAddress> addresses) {
-        return with(copy -> copy.taggedAddresses = ServiceLimits.taggedAddresses(addresses));
+        Map<String, String> texts = new TreeMap<>();
+        ServiceLimits.taggedAddresses(addresses)
+                .forEach((name, each) -> texts.put(name, each.port() + " " + each.address()));
+        return with(copy -> copy.taggedAddresses = PackedTexts.copyOf(texts));
     }
 
     public List<String> tags() {

@@ -18,15 +18,18 @@ public final class ServiceLimits {
 
     public static final int MAX_NAME = 128;
     public static final int MAX_ID = 256;
-    public static final int MAX_TAGS = 128;
-    public static final int MAX_TAG = 2048;
+    public static final int MAX_TAGS = 1024;
+    public static final int MAX_TAG = 16_384;
+
+    /// Of all tags of an instance together. go-micro describes each method of a service in a tag.
+    public static final int MAX_ALL_TAGS = 131_072;
 
     /// Of metadata, of member tags, and of the headers of a check.
     public static final int MAX_PAIRS = 64;
 
     public static final int MAX_VALUE = 512;
 
-    /// Of all tags of an instance together, and likewise of its metadata, of headers and of a request body.
+    /// Of all metadata of an instance together, and likewise of headers, of a request body and of a script.
     public static final int MAX_TOTAL = 16_384;
 
     /// Of one instance, and of the member itself.
@@ -140,14 +143,14 @@ public final class ServiceLimits {
         for (String tag : tags) {
             total += line("a tag", tag, MAX_TAG).length();
         }
-        atMost("characters in all tags", total, MAX_TOTAL);
+        atMost("characters in all tags", total, MAX_ALL_TAGS);
         return PackedTexts.copyOf(tags);
     }
 
     static Map<String, TaggedAddress> taggedAddresses(Map<String, TaggedAddress> addresses) {
         atMost("tagged addresses", addresses.size(), MAX_TAGGED_ADDRESSES);
         addresses.keySet().forEach(name -> line("the name of a tagged address", name, MAX_NAME));
-        return addresses.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(addresses)));
+        return addresses;
     }
 
     /// An argument can have several lines, as the text after `sh -c` often has.

@@ -37,7 +37,12 @@ class ServiceLimitsTest {
         assertRefused(() -> ServiceDefinition.of("a b", 1), "1 to 128 of");
         assertRefused(() -> ServiceDefinition.of("a", 65_536), "between 0 and 65535");
         assertRefused(() -> WEB.withAddress("host:80"), "without a port");
-        assertRefused(() -> WEB.withTags(Collections.nCopies(129, "a")), "129, but the limit is 128");
+        assertRefused(() -> WEB.withTags(Collections.nCopies(1025, "a")), "1025, but the limit is 1024");
+        assertRefused(() -> WEB.withTags(Collections.nCopies(132, "a".repeat(1000))), "the limit is 131072");
+        assertRefused(() -> new TaggedAddress("a\nb", 1), "control characters");
+        assertRefused(() -> HTTP.withFailuresBeforeCritical(2).withFailuresBeforeWarning(3), "(3) must not exceed");
+        assertRefused(() -> HTTP.withTls(true), "https://");
+        assertRefused(() -> CheckDefinition.script(List.of("")), "must name a program");
         assertRefused(() -> WEB.withId("\ud800"), "valid Unicode");
         assertRefused(() -> HTTP.withHeaders(Map.of("A", List.of("1\r\nB: 2"))), "control characters");
         assertRefused(() -> HTTP.withInterval(Duration.ZERO), "between 100");

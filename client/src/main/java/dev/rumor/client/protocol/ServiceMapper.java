@@ -2,6 +2,8 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.TaggedAddress;
 import dev.rumor.proto.client.v2.AddressSpec;
@@ -84,7 +86,8 @@ public final class ServiceMapper {
                 .setId(service.id())
                 .setAddress(service.address())
                 .setPort(service.port())
-                .addAllTags(service.tags())
+                .addAllTags(OlderServices.firstTags(service))
+                .addAllMoreTags(OlderServices.moreTags(service))
                 .putAllMeta(service.meta())
                 .setWeight(service.weight())
                 .setWarningWeight(service.warningWeight())
@@ -100,7 +103,7 @@ public final class ServiceMapper {
         return base.withId(spec.getId())
                 .withAddress(spec.getAddress())
                 .withTaggedAddresses(addresses)
-                .withTags(spec.getTagsList())
+                .withTags(OlderServices.allTags(spec.getTagsList(), spec.getMoreTagsList()))
                 .withMeta(spec.getMetaMap())
                 .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
                 .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
@@ -115,7 +118,7 @@ public final class ServiceMapper {
             case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
             case TCP -> CheckSpec.newBuilder().setTcp(check.target());
             case GRPC -> CheckSpec.newBuilder().setGrpc(check.target());
-            case SCRIPT -> throw new IllegalArgumentException(NO_SCRIPTS);
+            case SCRIPT -> throw RumorException.of(ErrorCode.INVALID, NO_SCRIPTS);
             case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
         };
         check.headers().forEach((name, values) -> {

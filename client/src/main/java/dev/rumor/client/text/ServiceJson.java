@@ -2,6 +2,7 @@ package dev.rumor.client.text;
 
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.TaggedAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ public final class ServiceJson {
         List<JsonObject> checks = Stream.concat(instance.checks().stream(), instance.member().checks().stream())
                 .map(ServiceJson::check)
                 .toList();
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", instance.name())
                 .put("id", instance.id())
                 .put("member", instance.member().name())
@@ -35,6 +36,15 @@ public final class ServiceJson {
                 .put("member_tags", pairs(instance.member().tags()))
                 .put("member_absent", instance.member().isAbsent())
                 .put("checks", checks);
+        Map<String, TaggedAddress> addresses = instance.definition().taggedAddresses();
+        return addresses.isEmpty() ? json : json.put("tagged_addresses", addresses(addresses));
+    }
+
+    private static JsonObject addresses(Map<String, TaggedAddress> addresses) {
+        JsonObject json = new JsonObject();
+        addresses.forEach((name, each) ->
+                json.put(name, new JsonObject().put("address", each.address()).put("port", each.port())));
+        return json;
     }
 
     public static JsonObject check(CheckState check) {

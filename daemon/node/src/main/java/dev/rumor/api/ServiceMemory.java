@@ -2,6 +2,7 @@ package dev.rumor.api;
 
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.text.Quantity;
 import java.util.Collection;
 import java.util.List;
@@ -51,6 +52,10 @@ public final class ServiceMemory {
         return 2 * INSTANCE_BYTES
                 + ofTexts(List.of(service.id(), service.address()))
                 + ofTexts(service.tags())
+                + ofTexts(service.taggedAddresses().keySet())
+                + ofTexts(service.taggedAddresses().values().stream()
+                        .map(TaggedAddress::address)
+                        .toList())
                 + ofTexts(service.meta().keySet())
                 + ofTexts(service.meta().values())
                 + service.checks().stream().mapToLong(ServiceMemory::waiting).sum();
@@ -58,6 +63,8 @@ public final class ServiceMemory {
 
     private static long ofRequest(CheckDefinition check) {
         return ofTexts(List.of(check.target(), check.body()))
+                + 2L * check.tlsServerName().length()
+                + ofTexts(check.args())
                 + check.headers().values().stream()
                         .mapToLong(values -> HEADER_BYTES + ofTexts(values))
                         .sum();

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// The latest result of each check of this member, also if the node cannot store it. Any thread can read them.
 public final class CheckResults {
 
-    /// @param began the [System#nanoTime] at the start of the run, or of the report; empty for a stored status
+    /// @param began the [System#nanoTime] at the start of the run, or of the report; empty for a stored status,
+    ///     and for a passing check whose failures have not reached their threshold
     /// @param service the name of the service; empty for a check of the member, or of an instance in maintenance
     /// @param period the interval or the TTL; zero until the check has started
     public record Latest(CheckState state, OptionalLong began, String service, Duration period) {

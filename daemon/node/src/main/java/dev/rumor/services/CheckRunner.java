@@ -171,7 +171,6 @@ final class CheckRunner {
 
     private final class Running {
 
-        private final Damping damping = new Damping();
         private Check latest;
 
         /// The state that all members should have. Another output alone does not change it, so steady checks cause no
@@ -208,14 +207,16 @@ final class CheckRunner {
             compare();
             CheckDefinition definition = latest.definition();
             if (definition == null) {
-                set(Result.critical("the file checks.key of the data directory was lost; register the check again"));
+                set(Result.critical("the file checks.key of the data directory was lost, or a downgrade has dropped"
+                        + " the definition; register the check again"));
             } else if (definition.kind() == CheckDefinition.Kind.TTL) {
                 awaitReport(health.firstTtl(latest.id(), definition.ttl()));
             } else {
                 long nanos = START_DELAY_PER_CHECK.toNanos()
                         * running.size()
                         % definition.interval().toNanos();
-                cancelTimer = timers.schedule(Duration.ofNanos(nanos), () -> attempt(definition));
+                cancelTimer =
+                        timers.schedule(Duration.ofNanos(nanos), () -> attempt(definition, new Thresholds(definition)));
             }
         }
 
@@ -228,16 +229,26 @@ final class CheckRunner {
             });
         }
 
-        private void attempt(CheckDefinition definition) {
-            cancelTimer = timers.schedule(definition.interval(), () -> attempt(definition));
+        private void attempt(CheckDefinition definition, Thresholds thresholds) {
+            cancelTimer = timers.schedule(definition.interval(), () -> attempt(definition, thresholds));
             if (abortAttempt == null) {
                 long began = System.nanoTime();
                 abortAttempt = attempts.start(definition, result -> {
                     abortAttempt = null;
-                    if (!isStopped && damping.accepts(result.status())) {
-                        set(result, began);
+                    if (!isStopped) {
+                        thresholds
+                                .count(result.status())
+                                .ifPresentOrElse(
+                                        status -> set(new Result(status, result.output()), began), this::keepStatus);
                     }
                 });
+            }
+        }
+
+        /// A passing check that has begun to fail is no evidence for a rollout, until it passes again.
+        private void keepStatus() {
+            if (latest.state().status() == CheckStatus.PASSING) {
+                results.put(latest, OptionalLong.empty());
             }
         }
 

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -37,6 +39,9 @@ final class ConfiguredEntries {
     private Set<String> knownInstances = Set.of();
 
     private Set<String> knownChecks = Set.of();
+    /// The arguments of the scripts in the current files.
+    private Set<List<String>> scripts = Set.of();
+
     private boolean needsWarning;
     private boolean hasRequestedTags;
     private boolean allowsFiles;
@@ -112,6 +117,8 @@ final class ConfiguredEntries {
                         id -> !isComplete && !checkIds.contains(id));
         files.accept(store.stored().draft()); // reports errors also if the files must wait
         waitingFiles = files;
+        Set<List<String>> previousScripts = scripts;
+        scripts = scriptsOf(services, checks); // a removed script stops even if the disk is full
         needsWarning |= !services.isEmpty() || !checks.isEmpty();
         warnIfHeldBack();
         return writeFiles()
@@ -119,16 +126,28 @@ final class ConfiguredEntries {
                     NodeException failure = NodeException.of(thrown);
                     if (failure.code() == ErrorCode.TOO_LARGE) {
                         forget(files);
+                        scripts = previousScripts;
                         throw failure;
                     }
                     fileWrite.request();
                     return false;
                 })
                 .thenApply(done -> {
-                    knownInstances = instanceIds;
-                    knownChecks = checkIds;
+                    knownInstances = isComplete ? Set.of() : instanceIds;
+                    knownChecks = isComplete ? Set.of() : checkIds;
                     return done;
                 });
+    }
+
+    private static Set<List<String>> scriptsOf(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+        return Stream.concat(services.stream().flatMap(each -> each.checks().stream()), checks.stream())
+                .filter(check -> check.kind() == CheckDefinition.Kind.SCRIPT)
+                .map(CheckDefinition::args)
+                .collect(Collectors.toSet());
+    }
+
+    boolean hasScript(List<String> args) {
+        return scripts.contains(args);
     }
 
     private CompletableFuture<Boolean> writeFiles() {

@@ -60,8 +60,11 @@ public final class LocalServices {
                 this::writeResults,
                 timers,
                 problem -> log.warn("cannot store the state of an instance yet: {}", problem));
+        this.configured = new ConfiguredEntries(store, policy, options.tags(), timers, log);
+        CheckRunner.Attempts onExecutor =
+                (check, receiver) -> attempts.start(check, result -> executor.execute(() -> receiver.accept(result)));
         this.runner = new CheckRunner(
-                (check, receiver) -> attempts.start(check, result -> executor.execute(() -> receiver.accept(result))),
+                new ScriptGuard(onExecutor, configured::hasScript, timers),
                 timers,
                 health,
                 results::request,
@@ -69,7 +72,6 @@ public final class LocalServices {
         this.suspension = new CheckSuspension(health, runner, log);
         this.withdrawals = new Withdrawals(store.stored(), health, results::request);
         this.requests = new HealthRequests(store, policy, runner, withdrawals, health, timers);
-        this.configured = new ConfiguredEntries(store, policy, options.tags(), timers, log);
     }
 
     private CompletableFuture<?> writeResults() {

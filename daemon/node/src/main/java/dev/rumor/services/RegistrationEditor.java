@@ -8,6 +8,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.Rights;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
@@ -86,6 +87,9 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
         }
         if (draft.ownerOf(id).filter(other -> !other.id().equals(owner.id())).isPresent()) {
             throw invalid("the check id '" + id + "' is already in use on this member");
+        }
+        if (check.kind() == CheckDefinition.Kind.SCRIPT && !isFromFile) {
+            throw invalid(ServiceMapper.NO_SCRIPTS);
         }
         policy.verify(check);
         Optional<CheckState> known = previous.flatMap(each -> each.check(id)).map(Check::state);

@@ -8,6 +8,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.proto.entries.v1.AddressEntry;
 import dev.rumor.proto.entries.v1.CheckEntry;
 import dev.rumor.proto.entries.v1.PrivateCheck;
@@ -39,7 +40,8 @@ public final class RegistrationCodec {
                     .setId(service.id())
                     .setAddress(service.address())
                     .setPort(service.port())
-                    .addAllTags(service.tags())
+                    .addAllTags(OlderServices.firstTags(service))
+                    .addAllMoreTags(OlderServices.moreTags(service))
                     .putAllMeta(service.meta())
                     .setWeight(service.weight())
                     .setWarningWeight(service.warningWeight())
@@ -60,8 +62,16 @@ public final class RegistrationCodec {
     private static CheckEntry encode(Check check, UnaryOperator<byte[]> encrypt) {
         CheckState state = check.state();
         CheckDefinition definition = check.definition();
-        return CheckEntry.newBuilder()
-                .setId(state.id())
+        CheckEntry.Builder entry = CheckEntry.newBuilder();
+        if (definition != null) {
+            ByteString encrypted = ByteString.copyFrom(encrypt.apply(encode(definition)));
+            if (OlderServices.knows(definition.kind())) {
+                entry.setEncryptedDefinition(encrypted);
+            } else {
+                entry.setEncryptedNewerDefinition(encrypted);
+            }
+        }
+        return entry.setId(state.id())
                 .setName(state.name())
                 .setKind(state.kind())
                 .setStatus(state.status().label())
@@ -69,8 +79,6 @@ public final class RegistrationCodec {
                 .setOutput(state.output())
                 .setSeparate(check.isSeparate())
                 .setFromFile(check.isFromFile())
-                .setEncryptedDefinition(
-                        definition == null ? ByteString.EMPTY : ByteString.copyFrom(encrypt.apply(encode(definition))))
                 .build();
     }
 
@@ -104,8 +112,10 @@ public final class RegistrationCodec {
             List<Check> checks = new ArrayList<>();
             for (CheckEntry check : entry.getChecksList()) {
                 CheckState state = state(check, entry.getId());
-                Optional<byte[]> plain =
-                        decrypt.apply(check.getEncryptedDefinition().toByteArray());
+                ByteString encrypted = check.getEncryptedDefinition().isEmpty()
+                        ? check.getEncryptedNewerDefinition()
+                        : check.getEncryptedDefinition();
+                Optional<byte[]> plain = decrypt.apply(encrypted.toByteArray());
                 CheckDefinition definition =
                         plain.isEmpty() ? null : definition(PrivateCheck.parseFrom(plain.get()), state);
                 checks.add(new Check(state, definition, check.getSeparate(), check.getFromFile()));
@@ -126,7 +136,7 @@ public final class RegistrationCodec {
                 .withTaggedAddresses(addresses)
                 .withId(entry.getId())
                 .withAddress(entry.getAddress())
-                .withTags(entry.getTagsList())
+                .withTags(OlderServices.allTags(entry.getTagsList(), entry.getMoreTagsList()))
                 .withMeta(entry.getMetaMap())
                 .withWeight(entry.getWeight())
                 .withWarningWeight(entry.getWarningWeight())

@@ -21,6 +21,11 @@ final class ServiceCodec {
         return limits.with(ServiceRequest.getDescriptor(), ServiceRequest.REGISTER_FIELD_NUMBER, 1)
                 .with(ServiceRequest.getDescriptor(), ServiceRequest.ADD_CHECK_FIELD_NUMBER, 1)
                 .with(ServiceSpec.getDescriptor(), ServiceSpec.TAGS_FIELD_NUMBER, ServiceLimits.MAX_TAGS)
+                .with(ServiceSpec.getDescriptor(), ServiceSpec.MORE_TAGS_FIELD_NUMBER, ServiceLimits.MAX_TAGS)
+                .with(
+                        ServiceSpec.getDescriptor(),
+                        ServiceSpec.TAGGED_ADDRESSES_FIELD_NUMBER,
+                        ServiceLimits.MAX_TAGGED_ADDRESSES)
                 .with(ServiceSpec.getDescriptor(), ServiceSpec.META_FIELD_NUMBER, ServiceLimits.MAX_PAIRS)
                 .with(ServiceSpec.getDescriptor(), ServiceSpec.CHECKS_FIELD_NUMBER, ServiceLimits.MAX_CHECKS)
                 .with(CheckSpec.getDescriptor(), CheckSpec.HEADERS_FIELD_NUMBER, MAX_HEADER_LINES);

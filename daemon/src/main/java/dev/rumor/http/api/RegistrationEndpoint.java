@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean isReadOnly) {
 
-    static final int MAX_BODY_BYTES = 128 << 10;
+    static final int MAX_BODY_BYTES = 256 << 10;
 
     ApiResponse register(ApiRequest request) {
         return done(services(request).register(valid(reader.service(), request.body())));
