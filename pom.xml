@@ -751,6 +751,7 @@
       <id>slow</id>
       <modules>
         <module>compatibility/spring</module>
+        <module>compatibility/micronaut</module>
         <!-- Must be the last module, because it tests the output of the others. -->
         <module>compatibility</module>
       </modules>

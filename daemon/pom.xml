@@ -364,6 +364,20 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <dependency>
+          <!-- The same for MicronautIT. -->
+          <groupId>dev.rumor</groupId>
+          <artifactId>rumor-micronaut-application</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
       <build>
         <plugins>
