@@ -5,6 +5,7 @@ import dev.rumor.client.Address;
 import dev.rumor.consul.ConsulDialect;
 import dev.rumor.consul.ConsulRoutes;
 import dev.rumor.consul.ConsulSettings;
+import dev.rumor.consul.index.Indexes;
 import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
@@ -24,6 +25,8 @@ final class ConsulApi implements AutoCloseable {
     private final Config config;
     private final Address requestedAddress;
     private final HttpServer server;
+    private final Logger log;
+    private Optional<Indexes> indexes = Optional.empty();
 
     /// Binds the port. Connections are accepted after [#open].
     ///
@@ -31,6 +34,7 @@ final class ConsulApi implements AutoCloseable {
     /// @throws IOException with a message for the user if the port cannot be bound, or the limits conflict
     ConsulApi(Config config, Address address, Optional<HttpServer> http, Logger log) throws IOException {
         this.config = config;
+        this.log = log;
         this.requestedAddress = address;
         InetSocketAddress resolved = Sockets.resolve(address);
         HttpLimits limits = http.isPresent() ? http.get().limits() : HttpApi.limits(config, log);
@@ -52,7 +56,10 @@ final class ConsulApi implements AutoCloseable {
                 config.get(ProgramSettings.DATACENTER),
                 config.get(ConsulSettings.LOCAL_CAS),
                 config.get(HttpSettings.READ_ONLY));
-        server.serve(ConsulRoutes.of(node, options, server.loop()), HttpApi.hostNames(config, requestedAddress));
+        indexes = Optional.of(new Indexes(rumor.dataDir(), config.get(ConsulSettings.PORTABLE_INDEXES), log));
+        server.serve(
+                ConsulRoutes.of(node, options, indexes.get(), server.loop()),
+                HttpApi.hostNames(config, requestedAddress));
     }
 
     /// The address with the actual port, which the system chose if port 0 was requested.
@@ -62,6 +69,8 @@ final class ConsulApi implements AutoCloseable {
 
     @Override
     public void close() {
+        // While the port is bound, no second daemon with these settings starts and reads the file.
+        indexes.ifPresent(Indexes::close);
         server.close();
     }
 }

@@ -3,6 +3,7 @@ package dev.rumor.consul;
 import dev.rumor.api.Services;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.consul.index.ContentHash;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.time.Instant;
@@ -68,7 +69,7 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
                 .findFirst()
                 .orElseThrow(() -> new HttpError(
                         ErrorCode.NOT_KNOWN, "unknown service ID: /v1/agent/services lists those of this member"));
-        String hash = Long.toHexString(ConsulIndex.hash(0, CatalogShapes.AGENT_SERVICE.encode(service)));
+        String hash = Long.toHexString(ContentHash.add(0, CatalogShapes.AGENT_SERVICE.encode(service)));
         byte[] body =
                 CatalogShapes.agentService().text("ContentHash", _ -> hash).encode(service);
         return new ApiResponse.Full(200, ApiResponse.JSON, Map.of("X-Consul-Contenthash", hash), body);

@@ -1,6 +1,10 @@
 package dev.rumor.consul;
 
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.IndexKind;
+import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.IssuedIndexes.Position;
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import dev.rumor.net.Loops;
@@ -31,11 +35,18 @@ final class BlockingQueries {
     record Reading(QueryResult result, Supplier<CompletableFuture<?>> change) {}
 
     /// The result may depend only on the path, the parameters and the rights of the request.
-    @FunctionalInterface
     interface Query {
 
         /// Runs on the HTTP event loop. The future can complete on any thread.
-        CompletableFuture<Reading> read();
+        CompletableFuture<Reading> read(IndexKind kind);
+
+        /// A hash of the question, see [IssuedIndexes#find].
+        long id();
+
+        /// See [IndexKind#EXACT].
+        default boolean hasExactIndex() {
+            return false;
+        }
 
         /// Whether the node notes who reads. Only clients with the same name then share a computation.
         default boolean notesClient() {
@@ -49,25 +60,52 @@ final class BlockingQueries {
             Map<String, List<String>> parameters,
             Rights rights,
             String client,
-            long fingerprint) {}
+            IndexKind kind,
+            long hash) {}
 
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
+    /// Without it, a client that alternates between two daemons would ask as fast as they answer.
+    private static final Duration FOREIGN_WAIT = Duration.ofMillis(750);
+
     private static final Set<String> WITHOUT_EFFECT = Set.of("index", "wait", "token", "stale", "consistent", "dc");
 
     private final ScheduledExecutorService loop;
+    private final Indexes indexes;
+    private final QueryResponses responses = new QueryResponses();
     private final Map<Key, Group> groups = new HashMap<>();
 
-    BlockingQueries(ScheduledExecutorService loop) {
+    BlockingQueries(ScheduledExecutorService loop, Indexes indexes) {
         this.loop = loop;
+        this.indexes = indexes;
+    }
+
+    Indexes indexes() {
+        return indexes;
     }
 
     ApiResponse answer(ConsulRequest request, Query query) {
         long known = request.parameter("index").isEmpty() ? 0 : request.unsigned("index");
         long nanos = waitNanos(request.parameter("wait"));
-        if (known == 0) {
-            return answerNow(query, known);
+        IndexKind kind = query.hasExactIndex() ? IndexKind.EXACT : indexes.kindOf(known);
+        Position client = indexes.issued().find(kind, query.id(), known);
+        if (client.hash().isPresent()) {
+            return hold(request, query, client, client.hash().getAsLong(), nanos);
         }
+        return ApiResponse.after(query.read(kind), reading -> {
+            Version current = reading.result().version();
+            if (client.has(current)) {
+                return hold(request, query, client.at(current), current.hash(), nanos);
+            }
+            return client.isAheadOf(current)
+                    ? hold(request, query, client, current.hash(), Math.min(nanos, FOREIGN_WAIT.toNanos()))
+                    : respond(reading.result(), client);
+        });
+    }
+
+    /// Waits while the result has this hash.
+    private ApiResponse hold(ConsulRequest request, Query query, Position client, long hash, long nanos) {
         Map<String, List<String>> parameters = new HashMap<>(request.http().queryParameters());
         parameters.keySet().removeAll(WITHOUT_EFFECT);
         Key key = new Key(
@@ -76,16 +114,19 @@ final class BlockingQueries {
                 Map.copyOf(parameters),
                 request.rights(),
                 query.notesClient() ? request.userAgent() : "",
-                ConsulIndex.fingerprint(known));
+                client.kind(),
+                hash);
         // Clients that have started together must not return together.
         long jitter = ThreadLocalRandom.current().nextLong(nanos / 16 + 1);
         return ApiResponse.longPoll(
                 groups.computeIfAbsent(key, any -> new Group(key, query)).add(nanos + jitter),
-                changed -> changed.map(result -> result.toResponse(known)).orElseGet(() -> answerNow(query, known)));
+                changed -> changed.isPresent()
+                        ? respond(changed.get(), client)
+                        : ApiResponse.after(query.read(client.kind()), reading -> respond(reading.result(), client)));
     }
 
-    private static ApiResponse answerNow(Query query, long known) {
-        return ApiResponse.after(query.read(), reading -> reading.result().toResponse(known));
+    private ApiResponse respond(QueryResult result, Position client) {
+        return responses.of(result, indexes.issued().answer(client, result.version()));
     }
 
     private static long waitNanos(String text) {
@@ -134,7 +175,7 @@ final class BlockingQueries {
         }
 
         private void read() {
-            CompletableFuture<Reading> reading = query.read();
+            CompletableFuture<Reading> reading = query.read(key.kind());
             if (reading.isDone()) {
                 compare(reading.join());
             } else {
@@ -143,7 +184,7 @@ final class BlockingQueries {
         }
 
         private void compare(Reading reading) {
-            if (ConsulIndex.fingerprint(reading.result().index()) == key.fingerprint()) {
+            if (reading.result().version().hash() == key.hash()) {
                 await(reading.change().get(), changed -> read());
             } else {
                 List.copyOf(clients).forEach(client -> client.complete(Optional.of(reading.result())));

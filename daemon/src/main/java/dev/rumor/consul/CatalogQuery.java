@@ -7,6 +7,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.consul.index.ContentHash;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Computes the results of `/catalog` and `/health`. Nodes with the same catalogue produce the same bytes, and
-/// therefore the same index.
-record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shapes) {
+/// therefore the same portable index.
+record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shapes, CatalogVersions versions) {
 
     private static final Comparator<ServiceInstance> BY_ID =
             Comparator.comparing(ServiceInstance::id, String.CASE_INSENSITIVE_ORDER);
@@ -71,23 +72,23 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
                 bytes += ofService.add(tag) ? TAG_BYTES + tag.length() : 0;
             }
             JsonBytes.checkSize(bytes);
-            hash = ConsulIndex.hash(hash, each.member().name() + " " + each.address() + " " + each.definition());
+            hash = ContentHash.add(hash, each.member().name() + " " + each.address() + " " + each.definition());
         }
         Map<String, List<String>> lists = new HashMap<>();
         tags.forEach((name, set) -> lists.put(name, List.copyOf(set)));
-        return QueryResult.json(new JsonShape.MapOf<>(TEXTS).encode(lists), ConsulIndex.of(catalog.written(), hash));
+        return QueryResult.json(new JsonShape.MapOf<>(TEXTS).encode(lists), versions.ofResult(hash, catalog.written()));
     }
 
     QueryResult node() {
         Map<String, ServiceInstance> byId = new HashMap<>();
-        selection.filtered(CatalogShapes.SERVICE, instancesOfNode()).forEach(each -> byId.put(each.id(), each));
-        return nodeWith(new JsonShape.MapOf<>(CatalogShapes.SERVICE), byId, "null");
+        selection.filtered(shapes.service, instancesOfNode()).forEach(each -> byId.put(each.id(), each));
+        return nodeWith(new JsonShape.MapOf<>(shapes.service), byId, "null");
     }
 
     QueryResult nodeServices() {
         List<ServiceInstance> rows =
-                selection.filtered(CatalogShapes.SERVICE, instancesOfNode().sorted(BY_ID));
-        return nodeWith(new JsonShape.ListOf<>(CatalogShapes.SERVICE), rows, "{\"Node\":null,\"Services\":null}");
+                selection.filtered(shapes.service, instancesOfNode().sorted(BY_ID));
+        return nodeWith(new JsonShape.ListOf<>(shapes.service), rows, "{\"Node\":null,\"Services\":null}");
     }
 
     private <T> QueryResult nodeWith(JsonShape<T> shape, T services, String ifUnknown) {
@@ -130,14 +131,14 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
 
     private QueryResult checks(Stream<CheckRow> rows, Instant written) {
         Comparator<CheckRow> order = selection.byNode(catalog, CheckRow::node).thenComparing(CheckRow.ORDER);
-        return list(CatalogShapes.CHECK, rows.sorted(order), written);
+        return list(shapes.check, rows.sorted(order), written);
     }
 
     private <T> QueryResult list(JsonShape<T> shape, Stream<T> rows, Instant written) {
         return result(new JsonShape.ListOf<>(shape).encode(selection.filtered(shape, rows)), written);
     }
 
-    private static QueryResult result(byte[] body, Instant written) {
-        return QueryResult.json(body, ConsulIndex.of(written, ConsulIndex.hash(0, body)));
+    private QueryResult result(byte[] body, Instant written) {
+        return QueryResult.json(body, versions.ofResult(ContentHash.add(0, body), written));
     }
 }

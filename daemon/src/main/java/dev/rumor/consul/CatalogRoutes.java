@@ -5,6 +5,10 @@ import static dev.rumor.consul.JsonShape.TEXTS;
 import dev.rumor.api.Catalog;
 import dev.rumor.api.Services;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentHash;
+import dev.rumor.consul.index.IndexKind;
+import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.Numbering;
 import dev.rumor.http.HttpError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,21 +24,21 @@ final class CatalogRoutes {
         ALL
     }
 
-    private record Key(String path, RowSelection selection, List<Rights.Rule> rights) {}
+    private record Key(String path, RowSelection selection, List<Rights.Rule> rights, IndexKind kind) {}
 
     private static final long MAX_CACHE_BYTES = 64 << 20;
     private static final Object NO_SERVICE = new Object();
 
     private final ConsulRoutes routes;
     private final BlockingQueries queries;
-    private final CatalogShapes shapes;
+    private final String datacenter;
     private final ResultCache cache =
             new ResultCache(Math.min(MAX_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 16));
 
     private CatalogRoutes(ConsulRoutes routes, BlockingQueries queries, String datacenter) {
         this.routes = routes;
         this.queries = queries;
-        this.shapes = new CatalogShapes(datacenter);
+        this.datacenter = datacenter;
     }
 
     static void addTo(ConsulRoutes routes, BlockingQueries queries, String datacenter) {
@@ -56,36 +60,66 @@ final class CatalogRoutes {
             if (path.endsWith("**") && request.name().isEmpty()) {
                 throw HttpError.invalid("missing name: use /v1" + path.replace("**", "NAME"));
             }
-            Services services = request.session().services();
-            return queries.answer(
-                    request,
-                    () -> services.catalog()
-                            .thenCompose(catalog -> result(request, catalog, scope, compute)
-                                    .thenApply(result -> new BlockingQueries.Reading(
-                                            result,
-                                            () -> scope == Scope.SERVICE
-                                                    ? services.awaitChange(catalog, request.name())
-                                                    : services.awaitChange(catalog)))));
+            return queries.answer(request, new Question(request, scope, compute));
         });
     }
 
-    /// The catalogue contains only the services that the client may discover. A result is shared only for the same
-    /// source object, so it never reveals other services. The rights in the key only keep the entries apart.
-    private CompletableFuture<QueryResult> result(
-            ConsulRequest request, Catalog catalog, Scope scope, Function<CatalogQuery, QueryResult> compute) {
-        Object source = switch (scope) {
-            case SERVICE ->
-                catalog.service(request.name()).map(Object.class::cast).orElse(NO_SERVICE);
-            case MEMBERS -> catalog.members();
-            case ALL -> catalog;
-        };
-        boolean isShared = scope != Scope.ALL && source != NO_SERVICE;
-        RowSelection selection = RowSelection.of(request);
-        Key key = new Key(
-                request.route(),
-                selection,
-                isShared ? List.of() : request.rights().rules());
-        return cache.get(
-                key, source, selection.worker(), () -> compute.apply(new CatalogQuery(catalog, selection, shapes)));
+    private final class Question implements BlockingQueries.Query {
+
+        private final ConsulRequest request;
+        private final Scope scope;
+        private final Function<CatalogQuery, QueryResult> compute;
+        private final RowSelection selection;
+
+        /// Equal for all clients that see the whole result.
+        private final List<Rights.Rule> rights;
+
+        Question(ConsulRequest request, Scope scope, Function<CatalogQuery, QueryResult> compute) {
+            this.request = request;
+            this.scope = scope;
+            this.compute = compute;
+            this.selection = RowSelection.of(request);
+            boolean isShared = scope == Scope.MEMBERS
+                    || scope == Scope.SERVICE && request.rights().allows(Rights.Action.DISCOVER, request.name());
+            this.rights = isShared ? Rights.ALL.rules() : request.rights().rules();
+        }
+
+        @Override
+        public long id() {
+            long path = ContentHash.add(request.route().hashCode(), request.name());
+            return ContentHash.add(ContentHash.add(path, selection.hashCode()), rights);
+        }
+
+        @Override
+        public CompletableFuture<BlockingQueries.Reading> read(IndexKind kind) {
+            Services services = request.session().services();
+            return services.catalog()
+                    .thenCompose(catalog -> result(catalog, kind)
+                            .thenApply(result -> new BlockingQueries.Reading(
+                                    result,
+                                    () -> scope == Scope.SERVICE
+                                            ? services.awaitChange(catalog, request.name())
+                                            : services.awaitChange(catalog))));
+        }
+
+        /// The catalogue contains only the services that the client may discover. A result is shared only for the
+        /// same source object, so it never reveals other services. The rights only keep the entries apart.
+        private CompletableFuture<QueryResult> result(Catalog catalog, IndexKind kind) {
+            Object source = switch (scope) {
+                case SERVICE ->
+                    catalog.service(request.name()).map(Object.class::cast).orElse(NO_SERVICE);
+                case MEMBERS -> catalog.members();
+                case ALL -> catalog;
+            };
+            return cache.get(new Key(request.route(), selection, rights, kind), source, () -> {
+                Numbering numbering = queries.indexes().numbering(kind, Indexes.Source.CATALOG, catalog.revision());
+                numbering.detach();
+                CatalogVersions versions = new CatalogVersions(numbering, id());
+                return selection
+                        .worker()
+                        .run(() -> compute.apply(new CatalogQuery(
+                                catalog, selection, new CatalogShapes(datacenter, versions), versions)));
+            });
+        }
     }
 }

@@ -10,8 +10,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.consul.index.Version;
 import io.netty.util.NetUtil;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -39,26 +39,14 @@ final class CatalogShapes {
     private static final JsonShape<ServiceInstance> CONNECT =
             new ObjectShape<ServiceInstance>().selector("Native", BOOLEAN, _ -> false);
 
-    static final JsonShape<CheckRow> CHECK = indexed(new ObjectShape<CheckRow>(), CheckRow::written)
-            .text("Node", CheckRow::node)
-            .text("CheckID", row -> row.state().id())
-            .text("Name", row -> row.state().name())
-            .text("Status", row -> row.state().status().label())
-            .text("Notes", CheckRow::notes)
-            .text("Output", row -> row.state().output())
-            .text("ServiceID", row -> row.state().serviceId())
-            .text("ServiceName", CheckRow::serviceName)
-            .field("ServiceTags", TEXTS, CheckRow::serviceTags)
-            .text("Type", row -> row.state().kind())
-            .constant("Definition", "{}");
-
-    static final JsonShape<ServiceInstance> SERVICE = instanceFields(new ObjectShape<>(), "")
-            .text("Service", ServiceInstance::name)
-            .nullIfEmpty("Meta", instance -> instance.definition().meta());
+    /// As the agent lists it.
+    static final JsonShape<CheckRow> CHECK = check(_ -> Version.NONE);
 
     static final JsonShape<ServiceDefinition> AGENT_SERVICE = agentService();
 
     final JsonShape<CatalogMember> node;
+    final JsonShape<ServiceInstance> service;
+    final JsonShape<CheckRow> check;
 
     /// An element of `/health/service`.
     final JsonShape<ServiceInstance> health;
@@ -66,19 +54,39 @@ final class CatalogShapes {
     /// An element of `/catalog/service`.
     final JsonShape<ServiceInstance> flat;
 
-    CatalogShapes(String datacenter) {
-        node = indexed(nodeFields(datacenter, "Meta", (CatalogMember member) -> member), CatalogMember::written);
+    CatalogShapes(String datacenter, CatalogVersions versions) {
+        check = check(versions::ofCheck);
+        service = instanceFields(new ObjectShape<>(), "", versions)
+                .text("Service", ServiceInstance::name)
+                .nullIfEmpty("Meta", instance -> instance.definition().meta());
+        node = nodeFields(datacenter, "Meta", (CatalogMember member) -> member).indexes(versions::ofNode);
         health = new ObjectShape<ServiceInstance>()
                 .field("Node", node, ServiceInstance::member)
-                .field("Service", SERVICE, instance -> instance)
-                .field("Checks", new JsonShape.ListOf<>(CHECK), CheckRow::affecting);
-        flat = instanceFields(nodeFields(datacenter, "NodeMeta", ServiceInstance::member), "Service")
+                .field("Service", service, instance -> instance)
+                .field("Checks", new JsonShape.ListOf<>(check), CheckRow::affecting);
+        flat = instanceFields(nodeFields(datacenter, "NodeMeta", ServiceInstance::member), "Service", versions)
                 .text("ServiceKind", _ -> "")
                 .text("ServiceName", ServiceInstance::name)
                 .field(
                         "ServiceMeta",
                         TEXT_MAP,
                         instance -> instance.definition().meta());
+    }
+
+    private static JsonShape<CheckRow> check(Function<CheckRow, Version> version) {
+        return new ObjectShape<CheckRow>()
+                .indexes(version)
+                .text("Node", CheckRow::node)
+                .text("CheckID", row -> row.state().id())
+                .text("Name", row -> row.state().name())
+                .text("Status", row -> row.state().status().label())
+                .text("Notes", CheckRow::notes)
+                .text("Output", row -> row.state().output())
+                .text("ServiceID", row -> row.state().serviceId())
+                .text("ServiceName", CheckRow::serviceName)
+                .field("ServiceTags", TEXTS, CheckRow::serviceTags)
+                .text("Type", row -> row.state().kind())
+                .constant("Definition", "{}");
     }
 
     static ObjectShape<ServiceDefinition> agentService() {
@@ -108,8 +116,10 @@ final class CatalogShapes {
                 .field(meta, TEXT_MAP, member.andThen(CatalogShapes::nodeMeta));
     }
 
-    private static ObjectShape<ServiceInstance> instanceFields(ObjectShape<ServiceInstance> shape, String prefix) {
-        return indexed(definitionFields(shape, prefix, ServiceInstance::definition), ServiceInstance::written)
+    private static ObjectShape<ServiceInstance> instanceFields(
+            ObjectShape<ServiceInstance> shape, String prefix, CatalogVersions versions) {
+        return definitionFields(shape, prefix, ServiceInstance::definition)
+                .indexes(versions::ofInstance)
                 .field(prefix + "Proxy", PROXY, instance -> instance)
                 .field(prefix + "Connect", CONNECT, instance -> instance);
     }
@@ -124,15 +134,6 @@ final class CatalogShapes {
                 .field(prefix + "Port", NUMBER, service.andThen(ServiceDefinition::port))
                 .field(prefix + "Weights", WEIGHTS, service)
                 .field(prefix + "EnableTagOverride", BOOLEAN, service.andThen(ServiceDefinition::tagOverride));
-    }
-
-    private static <T> ObjectShape<T> indexed(ObjectShape<T> shape, Function<T, Instant> written) {
-        Function<T, Number> index = written.andThen(CatalogShapes::index);
-        return shape.output("CreateIndex", NUMBER, index).output("ModifyIndex", NUMBER, index);
-    }
-
-    private static long index(Instant written) {
-        return ConsulIndex.of(written, written.getNano() / 1000);
     }
 
     private static Map<String, String> nodeAddresses(CatalogMember member) {

@@ -49,6 +49,11 @@ record CheckRow(String node, CheckState state, String serviceName, List<String> 
                 .toList();
     }
 
+    /// Other results show the same check as critical at the same time.
+    boolean isPresumed() {
+        return state.equals(PRESUMED);
+    }
+
     String notes() {
         return state.isMaintenance() && state.notes().isEmpty()
                 ? "Maintenance mode is enabled for this " + (state.serviceId().isEmpty() ? "node" : "service")

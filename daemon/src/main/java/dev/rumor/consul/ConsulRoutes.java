@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import dev.rumor.api.NodeApi;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.consul.index.Indexes;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -47,11 +48,11 @@ public final class ConsulRoutes {
     }
 
     /// @param loop the HTTP event loop
-    public static List<Route> of(NodeApi node, Options options, ScheduledExecutorService loop) {
+    public static List<Route> of(NodeApi node, Options options, Indexes indexes, ScheduledExecutorService loop) {
         ConsulRoutes routes = new ConsulRoutes(node, options);
-        BlockingQueries queries = new BlockingQueries(loop);
+        BlockingQueries queries = new BlockingQueries(loop, indexes);
         // Keys and events
-        new KvEndpoint(options).addTo(routes, queries);
+        new KvEndpoint(options, indexes).addTo(routes, queries);
         new EventEndpoint(node).addTo(routes, queries);
 
         // Services and members

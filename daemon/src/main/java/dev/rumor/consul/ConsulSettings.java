@@ -34,5 +34,10 @@ public final class ConsulSettings {
             "Accept cas and conditional transactions in the Consul API. Only this node checks the condition, so"
                     + " writers on two nodes can both succeed."));
 
+    public static final Setting<Boolean> PORTABLE_INDEXES = GROUP.add(Setting.flag(
+            "consul-portable-indexes",
+            "Give all clients of the Consul API indexes that are valid on every daemon, for example behind a load"
+                    + " balancer. They are too large for Micronaut and APISIX."));
+
     private ConsulSettings() {}
 }

@@ -4,11 +4,15 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.IndexKind;
+import dev.rumor.consul.index.PortableNumbering;
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -35,7 +39,7 @@ final class EventEndpoint {
     }
 
     private ApiResponse fire(ConsulRequest request) {
-        long millis = System.currentTimeMillis() - TimeUnit.SECONDS.toMillis(ConsulIndex.EPOCH_SECOND);
+        long millis = System.currentTimeMillis() - TimeUnit.SECONDS.toMillis(PortableNumbering.EPOCH_SECOND);
         lastIndex = Math.max(lastIndex, millis << RANDOM_BITS)
                 + ThreadLocalRandom.current().nextInt(2, 1 << RANDOM_BITS);
         UserEvent event = new UserEvent(
@@ -58,7 +62,22 @@ final class EventEndpoint {
             throw new HttpError(ErrorCode.DENIED, denial.get());
         }
         String name = request.parameter("name");
-        return queries.answer(request, () -> recent.list().thenApply(all -> select(all, name)));
+        return queries.answer(request, new BlockingQueries.Query() {
+            @Override
+            public CompletableFuture<BlockingQueries.Reading> read(IndexKind kind) {
+                return recent.list().thenApply(all -> select(all, name));
+            }
+
+            @Override
+            public long id() {
+                return name.hashCode();
+            }
+
+            @Override
+            public boolean hasExactIndex() {
+                return true;
+            }
+        });
     }
 
     private BlockingQueries.Reading select(List<UserEvent> all, String name) {
@@ -74,6 +93,6 @@ final class EventEndpoint {
         });
         long index = events.isEmpty() ? 1 : events.getLast().index();
         return new BlockingQueries.Reading(
-                new QueryResult(200, ApiResponse.JSON, body, index, true), () -> recent.awaitChange(all));
+                QueryResult.json(body, new Version(index, index, index)), () -> recent.awaitChange(all));
     }
 }

@@ -3,6 +3,8 @@ package dev.rumor.consul;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
+import dev.rumor.consul.index.ContentHash;
+import dev.rumor.consul.index.Version;
 import java.io.IOException;
 import java.time.Instant;
 
@@ -13,7 +15,7 @@ import java.time.Instant;
 record KeyPair(String key, byte[] value, long flags, Instant written, long hash) {
 
     static KeyPair of(String key, byte[] value, long flags, Instant written) {
-        return new KeyPair(key, value, flags, written, ConsulIndex.hash(ConsulIndex.hash(flags, key), value));
+        return new KeyPair(key, value, flags, written, ContentHash.add(ContentHash.add(flags, key), value));
     }
 
     static KeyPair of(AttributedValue stored) {
@@ -21,28 +23,19 @@ record KeyPair(String key, byte[] value, long flags, Instant written, long hash)
         return of(value.key(), value.value(), stored.attributes().flags(), value.time());
     }
 
-    long index() {
-        return ConsulIndex.of(written, hash);
-    }
-
-    /// Ignores the time, which is raised in the index of a blocking query.
-    boolean hasIndex(long index) {
-        return index != 0 && ConsulIndex.fingerprint(index) == ConsulIndex.fingerprint(hash);
-    }
-
     KeyPair withoutValue() {
         return new KeyPair(key, new byte[0], flags, written, hash);
     }
 
-    void write(JsonGenerator json) throws IOException {
+    void write(JsonGenerator json, Version version) throws IOException {
         json.writeStartObject();
         json.writeNumberField("LockIndex", 0);
         json.writeStringField("Key", key);
         json.writeFieldName("Flags");
         json.writeNumber(Long.toUnsignedString(flags));
         JsonBytes.writeBytes(json, "Value", value);
-        json.writeNumberField("CreateIndex", index());
-        json.writeNumberField("ModifyIndex", index());
+        json.writeNumberField("CreateIndex", version.created());
+        json.writeNumberField("ModifyIndex", version.modified());
         json.writeEndObject();
     }
 }

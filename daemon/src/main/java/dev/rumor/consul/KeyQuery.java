@@ -4,7 +4,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.security.Rights;
 import dev.rumor.consul.BlockingQueries.Reading;
+import dev.rumor.consul.index.ContentHash;
+import dev.rumor.consul.index.IndexKind;
+import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.Worker;
 import java.io.IOException;
 import java.time.Instant;
@@ -14,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// A read of `/v1/kv`.
-record KeyQuery(Session session, String key, Form form, String separator) implements BlockingQueries.Query {
+record KeyQuery(Session session, Rights rights, Indexes indexes, String key, Form form, String separator)
+        implements BlockingQueries.Query {
 
     enum Form {
         PAIR,
@@ -26,15 +32,31 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
     /// The JSON of a pair, without its key and value.
     static final int PAIR_BYTES = 100;
 
-    static KeyQuery of(ConsulRequest request) {
+    static KeyQuery of(ConsulRequest request, Indexes indexes) {
+        Session session = request.reader();
         if (request.has("keys")) {
             // Consul also accepts the spelling of its first releases.
             String separator = request.parameter(request.has("separator") ? "separator" : "seperator");
-            return new KeyQuery(request.reader(), request.name(), Form.NAMES, separator);
+            return new KeyQuery(session, request.rights(), indexes, request.name(), Form.NAMES, separator);
         } else if (request.has("recurse")) {
-            return new KeyQuery(request.reader(), request.name(), Form.PAIRS, "");
+            return new KeyQuery(session, request.rights(), indexes, request.name(), Form.PAIRS, "");
         }
-        return new KeyQuery(request.reader(), KvEndpoint.key(request), request.has("raw") ? Form.RAW : Form.PAIR, "");
+        Form form = request.has("raw") ? Form.RAW : Form.PAIR;
+        return new KeyQuery(session, request.rights(), indexes, KvEndpoint.key(request), form, "");
+    }
+
+    /// The [#id] of the read of one key.
+    static long idOf(String key) {
+        return ContentHash.add(0, key);
+    }
+
+    @Override
+    public long id() {
+        return isList() ? ContentHash.add(ContentHash.add(idOf(key), form + separator), rights.rules()) : idOf(key);
+    }
+
+    private boolean isList() {
+        return form == Form.PAIRS || form == Form.NAMES;
     }
 
     @Override
@@ -43,24 +65,29 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
     }
 
     @Override
-    public CompletableFuture<Reading> read() {
-        CompletableFuture<KeyView> view = session.view();
-        // Cancelling the result of thenCompose would not cancel the task of the worker.
-        return view.isDone() ? read(view.join()) : view.thenCompose(this::read);
+    public CompletableFuture<Reading> read(IndexKind kind) {
+        return NumberedKeys.read(session, indexes, kind, this::read);
     }
 
-    private CompletableFuture<Reading> read(KeyView view) {
-        if (form == Form.PAIRS || form == Form.NAMES) {
-            return compute(isSmall(view.list(key)), () -> list(view));
+    private CompletableFuture<Reading> read(NumberedKeys keys) {
+        KeyView view = keys.view();
+        if (isList()) {
+            return compute(keys, isSmall(view.list(key)), () -> list(keys));
         }
         Optional<AttributedValue> found = view.read(key);
         return compute(
+                keys,
                 found.isEmpty() || size(found.get()) <= Worker.MAX_LOOP_BYTES,
-                () -> new Reading(single(found), () -> view.blockedUntil(view.awaitChange(key, false), key, false)));
+                () -> new Reading(
+                        single(keys, found), () -> view.blockedUntil(view.awaitChange(key, false), key, false)));
     }
 
-    private static CompletableFuture<Reading> compute(boolean isSmall, Supplier<Reading> task) {
-        return isSmall ? CompletableFuture.completedFuture(task.get()) : Worker.RESPONSES.run(task);
+    private static CompletableFuture<Reading> compute(NumberedKeys keys, boolean isSmall, Supplier<Reading> task) {
+        if (isSmall) {
+            return CompletableFuture.completedFuture(task.get());
+        }
+        keys.numbering().detach();
+        return Worker.RESPONSES.run(task);
     }
 
     private static boolean isSmall(Iterator<AttributedValue> values) {
@@ -75,40 +102,49 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
         return PAIR_BYTES + stored.value().key().length() + stored.value().value().length;
     }
 
-    private QueryResult single(Optional<AttributedValue> found) {
+    private QueryResult single(NumberedKeys keys, Optional<AttributedValue> found) {
         if (found.isEmpty()) {
-            return QueryResult.notFound(ConsulIndex.of(Instant.EPOCH, 0));
+            return QueryResult.notFound(keys.versionOfMissing(key));
         }
         KeyPair pair = KeyPair.of(found.get());
+        Version version = keys.versionOf(pair);
         if (form == Form.RAW) {
-            return new QueryResult(200, ConsulDialect.TEXT, pair.value(), pair.index(), false);
+            return new QueryResult(200, ConsulDialect.TEXT, pair.value(), version);
         }
         byte[] body = JsonBytes.of(json -> {
             json.writeStartArray();
-            pair.write(json);
+            pair.write(json, version);
             json.writeEndArray();
         });
-        return QueryResult.json(body, pair.index());
+        return QueryResult.json(body, version);
     }
 
-    private Reading list(KeyView view) {
+    private Reading list(NumberedKeys keys) {
+        KeyView view = keys.view();
         Iterator<AttributedValue> values = form == Form.PAIRS ? view.readAll(key) : view.readNames(key);
-        if (!values.hasNext() && form == Form.PAIRS) {
-            // Spring watches its prefixes in turn, so an empty one must end when any other key changes.
-            return new Reading(
-                    QueryResult.notFound(ConsulIndex.of(Instant.EPOCH, view.hash())),
-                    () -> view.blockedUntil(view.awaitChange("", true), key, true));
-        }
-        QueryResult result =
-                values.hasNext() || key.isEmpty() ? new Listing().encode(values) : single(Optional.empty());
-        return new Reading(result, () -> view.blockedUntil(view.awaitChange(key, true), key, true));
+        // Spring watches its prefixes in turn, so an empty one must end when any other key changes.
+        boolean watchesAll = !values.hasNext() && form == Form.PAIRS;
+        QueryResult result = values.hasNext() || key.isEmpty() && !watchesAll
+                ? new Listing(keys).encode(values)
+                : QueryResult.notFound(keys.numbering().result(id(), watchesAll ? view.hash() : 0, Instant.EPOCH));
+        keys.numbering()
+                .noteDeletions(
+                        key,
+                        each -> rights.allows(Rights.Action.GET, each)
+                                && view.get(each).isEmpty());
+        return new Reading(result, () -> view.blockedUntil(view.awaitChange(watchesAll ? "" : key, true), key, true));
     }
 
     /// Computes the index while it encodes the keys.
     private final class Listing {
+        private final NumberedKeys keys;
         private Instant written = Instant.EPOCH;
         private long hash;
         private String lastName = "";
+
+        Listing(NumberedKeys keys) {
+            this.keys = keys;
+        }
 
         QueryResult encode(Iterator<AttributedValue> values) {
             byte[] body = JsonBytes.of(json -> {
@@ -118,14 +154,14 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
                 }
                 json.writeEndArray();
             });
-            return QueryResult.json(body, ConsulIndex.of(written, hash));
+            return QueryResult.json(body, keys.numbering().result(id(), hash, written));
         }
 
         private void add(KeyPair pair, JsonGenerator json) throws IOException {
             written = pair.written().isAfter(written) ? pair.written() : written;
-            hash = ConsulIndex.hash(hash, pair.hash());
+            hash = ContentHash.add(hash, pair.hash());
             if (form == Form.PAIRS) {
-                pair.write(json);
+                pair.write(json, keys.versionOf(pair));
                 return;
             }
             int cut = separator.isEmpty() ? -1 : pair.key().indexOf(separator, key.length());

@@ -6,6 +6,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
+import dev.rumor.consul.index.Indexes;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import dev.rumor.http.Worker;
@@ -27,6 +28,7 @@ final class KvEndpoint {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(2);
 
     private final ConsulRoutes.Options options;
+    private final Indexes indexes;
 
     /// Transactions with conditions run one at a time, because one can check a key that another one changes.
     private final Semaphore conditionalWrites = new Semaphore(1, true);
@@ -34,13 +36,14 @@ final class KvEndpoint {
     /// Limits the memory for lists of keys and for responses that wait for the disk.
     private final Semaphore otherWrites = new Semaphore(4, true);
 
-    KvEndpoint(ConsulRoutes.Options options) {
+    KvEndpoint(ConsulRoutes.Options options, Indexes indexes) {
+        this.indexes = indexes;
         this.options = options;
     }
 
     void addTo(ConsulRoutes routes, BlockingQueries queries) {
         for (String path : List.of("/kv/**", "/kv")) {
-            routes.get(path, request -> queries.answer(request, KeyQuery.of(request)));
+            routes.get(path, request -> queries.answer(request, KeyQuery.of(request, indexes)));
         }
         routes.put("/kv/**", this::put);
         routes.write("DELETE", "/kv/**", ConsulRoutes.MAX_BODY_BYTES, this::delete);
@@ -139,18 +142,26 @@ final class KvEndpoint {
         return transact(request, KeyOperation.parse(request.body()), Transaction::toResponse);
     }
 
+    private NumberedKeys keys(ConsulRequest request) {
+        return NumberedKeys.read(request.reader(), indexes, indexes.kindOf(0), keys -> {
+                    keys.numbering().detach();
+                    return CompletableFuture.completedFuture(keys);
+                })
+                .join();
+    }
+
     /// A write without a condition can overtake the transaction, which is then evaluated again.
-    private static ApiResponse commit(
+    private ApiResponse commit(
             ConsulRequest request, List<KeyOperation> operations, Function<Transaction, ApiResponse> encoder)
             throws InterruptedException {
         long start = System.nanoTime();
         do {
-            Transaction transaction = new Transaction(request.reader().view().join(), request.rights(), operations);
+            Transaction transaction = new Transaction(keys(request), indexes, request.rights(), operations);
             // Encoding can fail, and then nothing may be stored.
             ApiResponse response =
                     Worker.RESPONSES.run(() -> encoder.apply(transaction)).join();
             try {
-                transaction.commit(request.session(), request.note()).join();
+                transaction.commit(request.session(), request.note());
                 return response;
             } catch (CompletionException failure) {
                 NodeException cause = NodeException.of(failure);

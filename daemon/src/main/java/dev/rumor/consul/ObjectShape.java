@@ -4,6 +4,7 @@ import static dev.rumor.consul.JsonShape.TEXT;
 import static dev.rumor.consul.JsonShape.TEXT_MAP;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rumor.consul.index.Version;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,6 +73,15 @@ final class ObjectShape<T> implements JsonShape<T> {
             }
         });
         return selector(name, TEXT_MAP, getter);
+    }
+
+    ObjectShape<T> indexes(Function<T, Version> getter) {
+        writers.add((json, value) -> {
+            Version version = getter.apply(value);
+            json.writeNumberField("CreateIndex", version.created());
+            json.writeNumberField("ModifyIndex", version.modified());
+        });
+        return this;
     }
 
     ObjectShape<T> constant(String name, String encoded) {

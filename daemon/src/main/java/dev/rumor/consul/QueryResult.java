@@ -1,39 +1,25 @@
 package dev.rumor.consul;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
-import java.time.Instant;
 import java.util.Map;
 
 /// The encoded result of a read. Many clients can share it.
-///
-/// @param index see [ConsulIndex]
-/// @param isIndexExact whether clients compute the index from the body, so that it must not be raised
-record QueryResult(int status, String type, byte[] body, long index, boolean isIndexExact) {
+record QueryResult(int status, String type, byte[] body, Version version) {
 
-    static QueryResult json(byte[] body, long index) {
-        return new QueryResult(200, ApiResponse.JSON, body, index, false);
+    static QueryResult json(byte[] body, Version version) {
+        return new QueryResult(200, ApiResponse.JSON, body, version);
     }
 
-    /// For a body that is equal on all nodes.
-    static QueryResult json(String json, Instant written) {
-        byte[] body = json.getBytes(UTF_8);
-        return json(body, ConsulIndex.of(written, ConsulIndex.hash(0, body)));
-    }
-
-    static QueryResult notFound(long index) {
-        return new QueryResult(404, ConsulDialect.TEXT, new byte[0], index, false);
+    static QueryResult notFound(Version version) {
+        return new QueryResult(404, ConsulDialect.TEXT, new byte[0], version);
     }
 
     /// The last contact is always 0, because consul-template repeats a request if it is high.
-    ///
-    /// @param known the index of the request, or 0
-    ApiResponse toResponse(long known) {
-        Map<String, String> headers = Map.of(
-                "X-Consul-Index", Long.toString(isIndexExact ? index : ConsulIndex.after(known, index)),
+    static Map<String, String> headers(long index) {
+        return Map.of(
+                "X-Consul-Index", Long.toString(index),
                 "X-Consul-Knownleader", "true",
                 "X-Consul-Lastcontact", "0");
-        return new ApiResponse.Full(status, type, headers, body);
     }
 }

@@ -2,7 +2,6 @@ package dev.rumor.consul;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.http.HttpError;
-import dev.rumor.http.Worker;
 import java.lang.ref.WeakReference;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -43,7 +42,7 @@ final class ResultCache {
 
     /// @param source immutable; the result is computed again when this is another object
     synchronized CompletableFuture<QueryResult> get(
-            Object key, Object source, Worker worker, Supplier<QueryResult> compute) {
+            Object key, Object source, Supplier<CompletableFuture<QueryResult>> compute) {
         Entry known = entries.get(key);
         if (known != null && known.source.refersTo(source)) {
             return known.result.copy();
@@ -53,7 +52,7 @@ final class ResultCache {
         }
         pending++;
         bytes -= known == null ? 0 : known.bytes;
-        Entry entry = new Entry(source, worker.run(compute));
+        Entry entry = new Entry(source, compute.get());
         entries.put(key, entry);
         return entry.result
                 .whenComplete((result, _) -> completed(key, entry, result))

@@ -9,6 +9,8 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.io.IOException;
@@ -22,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /// Evaluates operations on the keys of one moment. Each operation sees the effects of the earlier ones. The texts
 /// of the errors are those of Consul.
@@ -31,6 +32,10 @@ final class Transaction {
     /// The number of keys that one record changes at most.
     static final int MAX_CHANGES = 4096;
 
+    private record Result(KeyPair pair, Version version) {}
+
+    private final NumberedKeys keys;
+    private final Indexes indexes;
     private final KeyView view;
     private final Instant now = Instant.now();
     private final boolean isReadOnly;
@@ -39,12 +44,15 @@ final class Transaction {
     private final Map<String, Optional<KeyPair>> writes = new TreeMap<>();
 
     private final Set<String> checkedKeys = new HashSet<>();
-    private final List<KeyPair> results = new ArrayList<>();
+    private final List<Result> results = new ArrayList<>();
+    private final Map<String, Version> written = new HashMap<>();
     private final Map<Integer, String> errors = new TreeMap<>();
     private int position;
 
-    Transaction(KeyView view, Rights rights, List<KeyOperation> operations) {
-        this.view = view;
+    Transaction(NumberedKeys keys, Indexes indexes, Rights rights, List<KeyOperation> operations) {
+        this.keys = keys;
+        this.indexes = indexes;
+        this.view = keys.view();
         this.isReadOnly = operations.stream().noneMatch(KeyOperation::isWrite);
         for (KeyOperation operation : operations) {
             // The node checks only the changes, and a failed transaction has none.
@@ -69,8 +77,8 @@ final class Transaction {
             case "set" -> set(operation);
             case "delete" -> delete(key);
             case "delete-tree" -> deleteTree(key);
-            case "get" -> read(key).ifPresentOrElse(results::add, () -> fail("key %s doesn't exist", key));
-            case "get-or-empty" -> results.add(read(key).orElse(KeyPair.of(key, new byte[0], 0, Instant.EPOCH)));
+            case "get" -> read(key).ifPresentOrElse(this::addResult, () -> fail("key %s doesn't exist", key));
+            case "get-or-empty" -> read(key).ifPresentOrElse(this::addResult, () -> addMissing(key));
             case "get-tree" -> getTree(key);
             case "check-not-exists" -> find(key).ifPresent(pair -> fail("key %s exists", key));
             case "check-index" -> checkIndex(key, operation.index());
@@ -104,7 +112,27 @@ final class Transaction {
 
     /// Empty if the key does not exist.
     private Optional<Boolean> hasIndex(KeyOperation operation) {
-        return find(operation.key()).map(pair -> pair.hasIndex(operation.index()));
+        return find(operation.key()).map(pair -> hasIndex(pair, operation.index()));
+    }
+
+    private boolean hasIndex(KeyPair pair, long index) {
+        return indexes.issued()
+                .find(indexes.kindOf(index), KeyQuery.idOf(pair.key()), index)
+                .has(versionOf(pair));
+    }
+
+    private Version versionOf(KeyPair pair) {
+        Version own = written.get(pair.key());
+        return own == null ? keys.versionOf(pair) : own;
+    }
+
+    private void addResult(KeyPair pair) {
+        results.add(new Result(pair, versionOf(pair)));
+    }
+
+    /// With the index 0, `cas` creates the key.
+    private void addMissing(String key) {
+        results.add(new Result(KeyPair.of(key, new byte[0], 0, Instant.EPOCH), Version.NONE));
     }
 
     private void fail(String format, String subject) {
@@ -114,7 +142,8 @@ final class Transaction {
     private void set(KeyOperation operation) {
         KeyPair pair = KeyPair.of(operation.key(), operation.value(), operation.flags(), now);
         change(pair.key(), Optional.of(pair));
-        results.add(pair.withoutValue());
+        written.put(pair.key(), keys.numbering().write(pair.key(), pair.hash(), now));
+        addResult(pair.withoutValue());
     }
 
     private void delete(String key) {
@@ -139,23 +168,24 @@ final class Transaction {
         int start = results.size();
         view.readAll(prefix).forEachRemaining(stored -> {
             if (!writes.containsKey(stored.value().key())) {
-                results.add(KeyPair.of(stored));
+                addResult(KeyPair.of(stored));
                 JsonBytes.checkSize((long) results.size() * KeyQuery.PAIR_BYTES);
             }
         });
         writes.forEach(
-                (key, value) -> value.filter(any -> key.startsWith(prefix)).ifPresent(results::add));
-        results.subList(start, results.size()).sort(Comparator.comparing(KeyPair::key));
+                (key, value) -> value.filter(any -> key.startsWith(prefix)).ifPresent(this::addResult));
+        results.subList(start, results.size())
+                .sort(Comparator.comparing(each -> each.pair().key()));
     }
 
     private void checkIndex(String key, long index) {
         Optional<KeyPair> pair = find(key);
         if (pair.isEmpty()) {
             fail("failed to check index, key %s doesn't exist", key);
-        } else if (pair.get().hasIndex(index)) {
-            results.add(pair.get().withoutValue());
+        } else if (hasIndex(pair.get(), index)) {
+            addResult(pair.get().withoutValue());
         } else {
-            String difference = pair.get().index() + " != " + Long.toUnsignedString(index);
+            String difference = versionOf(pair.get()).modified() + " != " + Long.toUnsignedString(index);
             fail("failed index check for key %s, current modify index " + difference, key);
         }
     }
@@ -166,9 +196,9 @@ final class Transaction {
 
     /// Stores all changes in one record, unless an operation has failed. Fails with [ErrorCode#CONDITION_FAILED] if
     /// another client has written a key that this transaction both checks and changes.
-    CompletableFuture<?> commit(Session session, WriteNote note) {
+    void commit(Session session, WriteNote note) {
         if (!isSuccessful() || writes.isEmpty()) {
-            return CompletableFuture.completedFuture(true);
+            return;
         }
         List<KeyChange> changes = new ArrayList<>();
         Map<String, KeyAttributes> attributes = new HashMap<>();
@@ -178,7 +208,12 @@ final class Transaction {
             changes.add(checkedKeys.contains(key) ? ifUnchanged(change) : change);
             value.ifPresent(pair -> attributes.put(key, KeyAttributes.NONE.withFlags(pair.flags())));
         });
-        return session.write(changes, attributes, note, Wait.local());
+        session.write(changes, attributes, note, Wait.local()).join();
+        written.keySet().retainAll(attributes.keySet());
+        written.forEach((key, version) -> {
+            keys.numbering().stored(key, version);
+            indexes.issued().add(KeyQuery.idOf(key), version);
+        });
     }
 
     private KeyChange ifUnchanged(KeyChange change) {
@@ -209,10 +244,10 @@ final class Transaction {
 
     private void writeResults(JsonGenerator json) throws IOException {
         json.writeArrayFieldStart("Results");
-        for (KeyPair pair : results) {
+        for (Result result : results) {
             json.writeStartObject();
             json.writeFieldName("KV");
-            pair.write(json);
+            result.pair().write(json, result.version());
             json.writeEndObject();
         }
         json.writeEndArray();

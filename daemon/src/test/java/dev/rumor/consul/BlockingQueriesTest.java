@@ -4,21 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Principal;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.IndexKind;
+import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class BlockingQueriesTest {
 
     private record Client(Rights rights, boolean isOnThisHost, String address) implements Principal {}
 
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final BlockingQueries queries = new BlockingQueries(loop.eventLoop());
+    private final Indexes indexes = new Indexes(Optional.empty(), false, LoggerFactory.getLogger("rumor"));
+    private final BlockingQueries queries = new BlockingQueries(loop.eventLoop(), indexes);
     private CompletableFuture<Boolean> change = new CompletableFuture<>();
     private long index = 7;
     private int reads;
@@ -31,11 +37,20 @@ class BlockingQueriesTest {
                 new byte[0],
                 new Client(rights, true, ""),
                 new CompletableFuture<>());
-        ApiResponse response = queries.answer(new ConsulRequest("/kv/**", http, null), () -> {
-            reads++;
-            change = new CompletableFuture<>();
-            return CompletableFuture.completedFuture(
-                    new BlockingQueries.Reading(QueryResult.notFound(index), () -> change));
+        indexes.issued().answer(indexes.issued().find(IndexKind.COUNTED, 0, 0), new Version(7, 7, 7));
+        ApiResponse response = queries.answer(new ConsulRequest("/kv/**", http, null), new BlockingQueries.Query() {
+            @Override
+            public CompletableFuture<BlockingQueries.Reading> read(IndexKind kind) {
+                reads++;
+                change = new CompletableFuture<>();
+                return CompletableFuture.completedFuture(
+                        new BlockingQueries.Reading(QueryResult.notFound(new Version(index, 7, index)), () -> change));
+            }
+
+            @Override
+            public long id() {
+                return 0;
+            }
         });
         return ((ApiResponse.Pending<?>) response).future();
     }

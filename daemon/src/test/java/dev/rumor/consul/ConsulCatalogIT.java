@@ -72,7 +72,7 @@ class ConsulCatalogIT {
         }
         String unchanged = HEALTH + "&wait=10ms&index=";
         await().untilAsserted(() -> {
-            Answer current = first.get(HEALTH);
+            Answer current = both.getLast().get(unchanged + first.get(HEALTH).index());
             assertThat(both.getLast().get(unchanged + current.index())).isEqualTo(current);
         });
 

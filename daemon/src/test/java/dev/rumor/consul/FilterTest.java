@@ -8,6 +8,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.consul.index.PortableNumbering;
 import dev.rumor.http.HttpError;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FilterTest {
 
-    static final JsonShape<ServiceInstance> SHAPE = new CatalogShapes("dc1").health;
+    static final JsonShape<ServiceInstance> SHAPE =
+            new CatalogShapes("dc1", new CatalogVersions(PortableNumbering.INSTANCE, 0)).health;
 
     static final ServiceInstance WEB = new ServiceInstance(
             new CatalogMember(

@@ -64,7 +64,8 @@ class KeysAndEventsIT {
         assertThat(blocked.join().body())
                 .contains("\"Key\":\"flag/a+b\",\"Flags\":18446744073709551615,\"Value\":\"b24=\"");
         Answer local = first.ok("GET kv/flag/a+b?consistent&dc=dc1");
-        assertThat(local).isEqualTo(second.ok("GET kv/flag/a+b"));
+        assertThat(local.body().replaceAll("Index\":\\d+", ""))
+                .isEqualTo(second.ok("GET kv/flag/a+b").body().replaceAll("Index\":\\d+", ""));
         assertThat(local.json().at("/0/ModifyIndex").asLong()).isEqualTo(local.index());
         first.ok("PUT kv/flag/a+b");
         assertThat(first.ok("GET kv/flag/a+b").body()).contains("\"Flags\":0,\"Value\":null");
@@ -133,7 +134,8 @@ class KeysAndEventsIT {
         Answer failed = first.expect(409, txn("set t/a", "get t/b"));
         assertThat(failed.json().at("/Errors/0/OpIndex").asInt()).isEqualTo(1);
         first.expect(400, txn("set t/a", "set t/\\n"));
-        long absent = first.expect(404, "GET kv/t/?keys").index();
+        long absent = second.expect(404, "GET kv/t/?keys").index();
+        first.expect(404, "GET kv/t/?keys");
         CompletableFuture<Answer> blocked = second.begin("GET kv/t/?keys&index=" + absent);
         Answer done = first.ok(txn("set t/x", "delete-tree t/", "set t/b", "cas t/a", "get-tree t/"));
         assertThat(done.json().findValuesAsText("Key")).containsExactly("t/x", "t/b", "t/a", "t/a", "t/b");

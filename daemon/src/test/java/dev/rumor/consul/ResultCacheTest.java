@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.consul.index.Version;
 import dev.rumor.http.Worker;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class ResultCacheTest {
     private final ResultCache cache = new ResultCache(25_000);
 
     private QueryResult get(String key, Object source, int bytes) {
-        return cache.get(key, source, Worker.RESPONSES, () -> QueryResult.json(new byte[bytes], 1))
+        return cache.get(key, source, () -> Worker.RESPONSES.run(() -> QueryResult.json(new byte[bytes], Version.NONE)))
                 .join();
     }
 

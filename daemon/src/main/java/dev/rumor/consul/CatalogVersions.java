@@ -1,0 +1,45 @@
+package dev.rumor.consul;
+
+import static dev.rumor.consul.index.ContentHash.add;
+
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.consul.index.Numbering;
+import dev.rumor.consul.index.Version;
+import java.time.Instant;
+import java.util.Objects;
+
+/// Finds the indexes of the rows of one result. The time of the write is part of each hash, so a row that was
+/// removed and registered again counts as changed.
+record CatalogVersions(Numbering numbering, long query) {
+
+    private static final int NODE = 1;
+    private static final int INSTANCE = 2;
+    private static final int CHECK = 3;
+    private static final int PRESUMED_CHECK = 4;
+
+    Version ofNode(CatalogMember member) {
+        int content = Objects.hash(member.origin(), member.address(), member.tags());
+        return row(add(NODE, member.name()), content, member.written());
+    }
+
+    Version ofInstance(ServiceInstance instance) {
+        long id = add(add(INSTANCE, instance.member().name()), instance.id());
+        return row(id, Objects.hash(instance.definition(), instance.address()), instance.written());
+    }
+
+    Version ofCheck(CheckRow check) {
+        CheckState state = check.state();
+        long id = add(add(check.isPresumed() ? PRESUMED_CHECK : CHECK, check.node()), state.id());
+        return row(id, Objects.hash(state.status().ordinal(), state.output(), state.notes()), check.written());
+    }
+
+    Version ofResult(long hash, Instant written) {
+        return numbering.result(query, hash, written);
+    }
+
+    private Version row(long id, int content, Instant written) {
+        return numbering.row(id, add(add(content, written.getEpochSecond()), written.getNano()), written);
+    }
+}
