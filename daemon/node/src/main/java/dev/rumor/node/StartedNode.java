@@ -168,7 +168,10 @@ final class StartedNode {
         return TcpHost.start(
                 options,
                 new ServiceEngine.Options(
-                        config.dataDir(), config.get(NodeSettings.TAG), config.get(NodeSettings.CHECK_NETWORKS)));
+                        config.dataDir(),
+                        config.get(NodeSettings.TAG),
+                        config.get(NodeSettings.CHECK_NETWORKS),
+                        config.get(NodeSettings.CHECK_SCRIPTS)));
     }
 
     private static RandomGenerator randomGenerator() {

@@ -135,7 +135,7 @@ final class CheckRunner {
     /// The state with the latest result.
     CheckState latest(Check stored) {
         Running check = running.get(stored.id());
-        return (check == null ? stored : check.latest).state();
+        return check == null ? stored.state() : check.withDetail(check.latest.state());
     }
 
     /// Stores the changed statuses, and removes the instances that have been critical for too long.
@@ -178,6 +178,10 @@ final class CheckRunner {
         private CheckState shared;
 
         private CheckState stored;
+
+        /// See [Result#detail]. It is not part of [#latest], because rollouts replicate that.
+        private String detail = "";
+
         private boolean hasResult;
         private boolean isOverdue;
         private boolean isStopped;
@@ -264,6 +268,7 @@ final class CheckRunner {
                     && (!hasResult || shared.output().isEmpty())
                     && !result.output().equals(shared.output());
             hasResult = true;
+            detail = result.detail();
             String output = NoticeItems.transmitted(result.output());
             latest = latest.withResult(result.status(), localOutputs.admit(latest.id(), result.status(), output));
             results.put(latest, OptionalLong.of(began));
@@ -273,9 +278,16 @@ final class CheckRunner {
             if (hasOtherStatus || hasFirstReason) {
                 shared = admitShared(latest.withResult(result.status(), output)).state();
                 compare();
-                listener.accept(shared);
+                listener.accept(withDetail(shared));
             }
             return hasOtherStatus || hasFirstReason;
+        }
+
+        CheckState withDetail(CheckState state) {
+            return detail.isEmpty()
+                    ? state
+                    : latest.withResult(state.status(), state.output() + ": " + detail)
+                            .state();
         }
 
         private void scheduleRemoval() {

@@ -36,6 +36,7 @@ public final class LocalServices {
     private final OwnHealth health;
     private final Withdrawals withdrawals;
     private final HealthRequests requests;
+    private final CheckAttempts attempts;
     private final CheckRunner runner;
     private final CheckSuspension suspension;
     private final ConfiguredEntries configured;
@@ -53,9 +54,9 @@ public final class LocalServices {
         this.health = health;
         this.store = store;
         this.executor = executor;
-        this.policy = new TargetPolicy(options.checkNetworks());
+        this.policy = new TargetPolicy(options.checkNetworks(), options.allowsScripts());
         Timers timers = Timers.on(task -> executor.execute(() -> runUnlessClosed(task)));
-        CheckAttempts attempts = new CheckAttempts(policy, probe, InetAddress::getAllByName);
+        this.attempts = new CheckAttempts(policy, probe, InetAddress::getAllByName);
         BackgroundWrite results = new BackgroundWrite(
                 this::writeResults,
                 timers,
@@ -147,6 +148,10 @@ public final class LocalServices {
         isLoaded = false;
         health.close();
         runner.close();
+    }
+
+    void stopScripts() {
+        attempts.stopScripts();
     }
 
     public CheckResults results() {

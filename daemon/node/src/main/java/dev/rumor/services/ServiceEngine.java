@@ -36,9 +36,10 @@ public final class ServiceEngine {
 
     /// @param dataDir empty if the node keeps nothing on disk
     /// @param checkNetworks the networks to which checks may connect, in addition to this host
-    public record Options(Optional<Path> dataDir, Map<String, String> tags, List<IpNetwork> checkNetworks) {
+    public record Options(
+            Optional<Path> dataDir, Map<String, String> tags, List<IpNetwork> checkNetworks, boolean allowsScripts) {
 
-        public static final Options DEFAULT = new Options(Optional.empty(), Map.of(), List.of());
+        public static final Options DEFAULT = new Options(Optional.empty(), Map.of(), List.of(), false);
     }
 
     private final String name;
@@ -141,8 +142,9 @@ public final class ServiceEngine {
         executor.execute(local::close);
     }
 
-    /// Waits for the disk after [#close], so do not call it on the event loop.
+    /// Waits for scripts and the disk after [#close], so do not call it on the event loop.
     public void awaitEnd() {
+        local.stopScripts();
         evidence.awaitEnd();
     }
 

@@ -14,15 +14,27 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides to which addresses a check may connect. Any thread can use it.
+/// Decides to which addresses a check may connect, and whether it may run a script. Any thread can use it.
 public final class TargetPolicy {
 
+    static final String SCRIPTS_DISABLED = "script checks are disabled; enable them with --check-scripts";
+
+    private final boolean allowsScripts;
     private final List<IpNetwork> networks;
     private final List<InetSocketAddress> ownPorts = new CopyOnWriteArrayList<>();
 
-    /// @param networks allowed in addition to the addresses of this host
     TargetPolicy(List<IpNetwork> networks) {
+        this(networks, false);
+    }
+
+    /// @param networks allowed in addition to the addresses of this host
+    TargetPolicy(List<IpNetwork> networks, boolean allowsScripts) {
         this.networks = networks;
+        this.allowsScripts = allowsScripts;
+    }
+
+    boolean allowsScripts() {
+        return allowsScripts;
     }
 
     void declareOwnPort(InetSocketAddress bound) {
@@ -33,6 +45,9 @@ public final class TargetPolicy {
     ///
     /// @throws NodeException if the target is forbidden
     void verify(CheckDefinition check) {
+        if (check.kind() == CheckDefinition.Kind.SCRIPT && !allowsScripts) {
+            throw new NodeException(ErrorCode.DENIED, SCRIPTS_DISABLED);
+        }
         check.endpoint()
                 .ifPresent(target -> withoutResolver(target.getHostString())
                         .ifPresent(addresses -> allowed(addresses, target.getPort())));
@@ -107,7 +122,7 @@ public final class TargetPolicy {
                 .anyMatch(bound -> bound == null || bound.isAnyLocalAddress() || bound.equals(address));
     }
 
-    private static boolean isOfThisHost(InetAddress address) {
+    static boolean isOfThisHost(InetAddress address) {
         try {
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException e) {

@@ -7,11 +7,13 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -22,12 +24,32 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// Issues certificates for tests.
-final class TestAuthority {
+public final class TestAuthority {
 
     private final CertifiedKey root;
 
-    TestAuthority() throws IOException {
+    public TestAuthority() throws IOException {
         root = SelfSigned.generate(List.of());
+    }
+
+    /// Unlike nodes, the TLS client of Java requires the mark of an authority.
+    public String markedPem() throws Exception {
+        X509Certificate plain = root.chain().getFirst();
+        return sign(new JcaX509v3CertificateBuilder(
+                        plain,
+                        BigInteger.TWO,
+                        plain.getNotBefore(),
+                        plain.getNotAfter(),
+                        plain.getSubjectX500Principal(),
+                        plain.getPublicKey())
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true)));
+    }
+
+    private String sign(X509v3CertificateBuilder builder) throws Exception {
+        return SelfSigned.pem(
+                "CERTIFICATE",
+                builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
+                        .getEncoded());
     }
 
     String pem() {
@@ -42,6 +64,16 @@ final class TestAuthority {
     }
 
     Path issue(Path file, String owner, Instant end, KeyPurposeId... usages) throws Exception {
+        return issue(file, new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner), end, usages);
+    }
+
+    /// @param days negative for an expired certificate
+    public Path issueForHost(Path file, String host, int days) throws Exception {
+        return issue(
+                file, new GeneralName(GeneralName.dNSName, host), Instant.now().plus(Duration.ofDays(days)));
+    }
+
+    private Path issue(Path file, GeneralName name, Instant end, KeyPurposeId... usages) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         KeyPair keys = generator.generateKeyPair();
@@ -52,19 +84,13 @@ final class TestAuthority {
                         Date.from(end),
                         new X500Name("CN=test"),
                         keys.getPublic())
-                .addExtension(
-                        Extension.subjectAlternativeName,
-                        false,
-                        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)));
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(name));
         if (usages.length > 0) {
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usages));
         }
-        byte[] certificate = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
-                .getEncoded();
         PrivateFiles.write(
                 file,
-                SelfSigned.pem("CERTIFICATE", certificate)
-                        + SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+                sign(builder) + SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         return file;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The policy only compares addresses, so these tests resolve no names and open no connections.
@@ -34,6 +35,26 @@ class TargetPolicyTest {
     void otherNetworksAreForbidden(String host) {
         assertThatThrownBy(() -> policy.verify(CheckDefinition.http("http://" + host + "/")))
                 .hasMessageContaining("--check-networks");
+    }
+
+    @Test
+    void theProposedOptionKeepsTheAllowedNetworks() {
+        assertThatThrownBy(() -> policy.verify(CheckDefinition.tcp("203.0.113.7:80")))
+                .hasMessageEndingWith("--check-networks 198.51.100.0/25,2001:db8:1:0:0:0:0:0/48,203.0.113.7/32");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "172.18.17.5, 172.18.16.0/20",
+        "10.1.2.3, 10.1.2.3/32",
+        "203.0.113.7, 203.0.113.7/32",
+        "fd00::5, fd00::/64"
+    })
+    void onlyAnAttachedPrivateNetworkIsProposedAsAWhole(String address, String proposed) {
+        List<IpNetwork> attached = Stream.of("172.18.0.1/16", "172.18.16.2/20", "203.0.113.1/24", "fd00::1/64")
+                .map(IpNetwork::parse)
+                .toList();
+        assertThat(IpNetwork.around(InetAddress.ofLiteral(address), attached)).isEqualTo(IpNetwork.parse(proposed));
     }
 
     @Test
