@@ -36,7 +36,7 @@ public final class ProgramSettings {
             "DIR",
             "",
             ProgramSettings::parseDirectory,
-            "Directory with JSON files that define services and checks. The daemon follows their changes."));
+            "Directory with JSON or HCL files that define services and checks. The daemon follows their changes."));
 
     // --- DNS
 

@@ -5,6 +5,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Services;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.AgentSettings;
 import dev.rumor.consul.JsonFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,13 +13,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -42,12 +48,15 @@ final class ServiceDirectory implements AutoCloseable {
     private final Path directory;
     private final Logger log;
     private final Semaphore reloads = new Semaphore(0);
+    private final AtomicReference<CompletableFuture<List<String>>> nextLoad =
+            new AtomicReference<>(new CompletableFuture<>());
     private volatile boolean isClosed;
 
     /// The files that the node has accepted.
     private Map<Path, ServiceFile> accepted = Map.of();
 
     private List<Path> listed = List.of();
+    private List<String> ignoredSettings = List.of();
 
     /// Whether the node has once accepted all files. Until then, it can have stored instances whose file is unknown.
     private boolean isComplete;
@@ -58,7 +67,7 @@ final class ServiceDirectory implements AutoCloseable {
         this.directory = directory;
         this.log = log;
         Map<Path, ServiceFile> files = new TreeMap<>();
-        for (Path file : Files.notExists(directory) ? List.<Path>of() : list()) {
+        for (Path file : Files.notExists(directory) ? List.<Path>of() : list(directory)) {
             try {
                 files.put(file, ServiceFile.read(file, files.values()));
             } catch (IOException failed) {
@@ -82,13 +91,19 @@ final class ServiceDirectory implements AutoCloseable {
                 poll(services);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
+            } finally {
+                nextLoad.get().complete(List.of("the daemon is stopping"));
             }
         });
     }
 
     /// Reads the files even if they seem unchanged.
-    void reload() {
+    ///
+    /// @return the errors of the files that were not loaded
+    CompletableFuture<List<String>> reload() {
+        CompletableFuture<List<String>> errors = nextLoad.get().copy();
         reloads.release();
+        return errors;
     }
 
     private void poll(Services services) throws InterruptedException {
@@ -98,7 +113,8 @@ final class ServiceDirectory implements AutoCloseable {
         while (!isClosed) {
             List<String> current = fingerprint();
             if (isRequested || !current.equals(loaded) && current.equals(previous)) {
-                load(services);
+                reloads.drainPermits();
+                nextLoad.getAndSet(new CompletableFuture<>()).complete(load(services));
                 loaded = current;
             }
             previous = current;
@@ -109,7 +125,7 @@ final class ServiceDirectory implements AutoCloseable {
 
     private List<String> fingerprint() {
         try {
-            return list().stream().map(ServiceDirectory::fingerprint).toList();
+            return list(directory).stream().map(ServiceDirectory::fingerprint).toList();
         } catch (IOException unreadable) {
             return List.of(unreadable.toString());
         }
@@ -124,10 +140,12 @@ final class ServiceDirectory implements AutoCloseable {
         }
     }
 
-    private List<Path> list() throws IOException {
+    /// Like Consul, skips subdirectories and sorts by name.
+    static List<Path> list(Path directory) throws IOException {
         List<Path> files;
         try (Stream<Path> entries = Files.list(directory)) {
             files = entries.filter(ServiceFile::hasMatchingName)
+                    .filter(each -> !Files.isDirectory(each))
                     .limit(MAX_FILES + 1)
                     .sorted()
                     .toList();
@@ -142,53 +160,77 @@ final class ServiceDirectory implements AutoCloseable {
         return files;
     }
 
-    private Map<Path, ServiceFile> read() throws IOException {
-        listed = list();
+    private Map<Path, ServiceFile> read(List<String> errors) throws IOException {
+        listed = list(directory);
         Map<Path, ServiceFile> files = new TreeMap<>();
         for (Path file : listed) {
             try {
                 files.put(file, ServiceFile.read(file, files.values()));
             } catch (IOException invalid) {
-                log.warn("{}; its previous services remain", invalid.getMessage());
+                errors.add(invalid.getMessage() + "; its previous services remain");
                 Optional.ofNullable(accepted.get(file)).ifPresent(kept -> files.put(file, kept));
             }
         }
         return files;
     }
 
-    void load(Services services) {
+    /// Logs and returns the errors.
+    List<String> load(Services services) {
+        List<String> errors = new ArrayList<>();
         try {
-            Map<Path, ServiceFile> files = read();
+            Map<Path, ServiceFile> files = read(errors);
             try {
                 publish(services, files);
             } catch (IOException refused) {
-                publishEach(services, accepted, files);
+                publishEach(services, files)
+                        .forEach((file, e) -> errors.add("cannot load the service file " + file + ": " + e.getMessage()
+                                + "; its previous services remain"));
             }
+            warnOfSettings(ServiceFile.merge(accepted).settings());
         } catch (IOException failed) {
-            if (!isClosed) {
-                log.warn("no service file was loaded: {}; the previous services remain", failed.getMessage());
-            }
+            errors.add("no service file was loaded: " + failed.getMessage() + "; the previous services remain");
         }
+        if (!isClosed) {
+            errors.forEach(log::warn);
+        }
+        return errors;
     }
 
     /// Applies one file at a time, so that a refused file does not block the others. Deleted files are first,
     /// because another file may now use their ids.
-    private void publishEach(Services services, Map<Path, ServiceFile> before, Map<Path, ServiceFile> files) {
-        Stream<Path> deleted = before.keySet().stream().filter(file -> !files.containsKey(file));
-        Map<Path, ServiceFile> current = before;
-        for (Path file : Stream.concat(deleted, files.keySet().stream()).toList()) {
-            Map<Path, ServiceFile> next = new TreeMap<>(current);
-            next.remove(file);
-            Optional.ofNullable(files.get(file)).ifPresent(content -> next.put(file, content));
+    private Map<Path, IOException> publishEach(Services services, Map<Path, ServiceFile> files) {
+        Stream<Path> deleted = accepted.keySet().stream().filter(file -> !files.containsKey(file));
+        Map<Path, IOException> refused = tryEach(
+                services, Stream.concat(deleted, files.keySet().stream()).toList(), files);
+        // The file of a separate check can precede the file of its service.
+        return tryEach(services, refused.keySet(), files);
+    }
+
+    /// Returns the refused files.
+    private Map<Path, IOException> tryEach(Services services, Collection<Path> order, Map<Path, ServiceFile> files) {
+        Map<Path, IOException> refused = new LinkedHashMap<>();
+        for (Path file : order) {
+            Map<Path, ServiceFile> next = new TreeMap<>(accepted);
+            next.compute(file, (_, _) -> files.get(file));
             try {
-                if (!next.equals(current)) {
+                if (!next.equals(accepted)) {
                     publish(services, next);
-                    current = next;
                 }
             } catch (IOException e) {
-                log.warn("cannot load the service file {}: {}; its previous services remain", file, e.getMessage());
+                refused.put(file, e);
             }
         }
+        return refused;
+    }
+
+    private void warnOfSettings(List<String> settings) {
+        if (!settings.isEmpty() && !settings.equals(ignoredSettings)) {
+            log.warn(
+                    "ignoring the settings of the Consul agent in {}: {}; 'rumor consul check' translates them",
+                    directory,
+                    AgentSettings.describe(settings));
+        }
+        ignoredSettings = settings;
     }
 
     private void publish(Services services, Map<Path, ServiceFile> files) throws IOException {

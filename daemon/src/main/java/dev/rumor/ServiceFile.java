@@ -5,7 +5,10 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.text.SmallFiles;
+import dev.rumor.client.text.TerminalText;
+import dev.rumor.consul.AgentSettings;
 import dev.rumor.consul.DefinitionJson;
+import dev.rumor.consul.HclReader;
 import dev.rumor.consul.JsonFields;
 import dev.rumor.consul.JsonFields.TooLargeException;
 import java.io.IOException;
@@ -22,11 +25,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// The definitions in a JSON file in the format of Consul.
+/// The definitions in a JSON or HCL file of a Consul agent.
 ///
+/// @param settings the names of the [AgentSettings] in the file
 /// @param memory see [ServiceMemory#running]
 @NullMarked
-record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> checks, long memory) {
+record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> checks, List<String> settings, long memory) {
 
     /// Editors and Kubernetes keep their own files under names that begin with a dot, or have another ending.
     static boolean hasMatchingName(Path file) {
@@ -37,15 +41,21 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
     /// @throws IOException with a sentence for the user that names the file
     static ServiceFile read(Path file, Collection<ServiceFile> others) throws IOException {
         try {
-            if (file.toString().toLowerCase(Locale.ROOT).endsWith(".hcl")) {
-                throw new IOException("HCL is not supported; convert the file to JSON");
-            } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-                throw new IOException("it is not a regular file that the user of the daemon may read");
-            }
-            return parse(JsonFields.parseFile(SmallFiles.read(file), Set.of("services", "checks")), others);
+            return parse(fields(file), others);
         } catch (IOException | IllegalArgumentException invalid) {
-            throw new IOException("cannot load the service file " + file + ": " + invalid.getMessage(), invalid);
+            throw new IOException(
+                    TerminalText.escape("cannot load the service file " + file + ": " + invalid.getMessage()), invalid);
         }
+    }
+
+    /// @throws IllegalArgumentException if the syntax is invalid
+    static JsonFields fields(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IOException("it is not a regular file that this user may read");
+        }
+        return file.toString().toLowerCase(Locale.ROOT).endsWith(".hcl")
+                ? HclReader.read(file)
+                : JsonFields.parseFile(SmallFiles.read(file), Set.of("services", "checks"));
     }
 
     /// Stops at the first definition that exceeds a limit, because the rest of the file could fill the heap.
@@ -68,15 +78,21 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
             checks.add(DefinitionJson.check(each));
             requireMemory(memory.addAndGet(ServiceMemory.running(checks.getLast())));
         });
-        json.refuseOthers("a service file has the fields service, services, check and checks");
-        return new ServiceFile(services, checks, memory.get() - otherMemory);
+        List<String> settings = json.names().stream()
+                .flatMap(name -> AgentSettings.identify(json, name).stream())
+                .distinct()
+                .toList();
+        return new ServiceFile(services, checks, settings, memory.get() - otherMemory);
     }
 
-    private static void forEach(JsonFields json, String singular, Consumer<JsonFields> action) {
-        if (json.has(singular)) {
-            action.accept(json.object(singular));
-        }
-        json.forEachObject(singular + "s", action);
+    /// Visits the definitions of one kind, and adds their line to an error.
+    static void forEach(JsonFields json, String singular, Consumer<JsonFields> action) {
+        Consumer<JsonFields> located = definition -> definition.read(each -> {
+            action.accept(each);
+            return each;
+        });
+        json.blocks(singular).forEach(located);
+        json.forEachObject(singular + "s", located);
     }
 
     private static void requireMemory(long memory) {
@@ -106,6 +122,11 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
                         .flatMap(each -> each.services().stream())
                         .toList(),
                 files.values().stream().flatMap(each -> each.checks().stream()).toList(),
+                files.values().stream()
+                        .flatMap(each -> each.settings().stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 memoryOf(files.values()));
     }
 }

@@ -100,7 +100,7 @@ class ServiceDirectoryIT {
         write("b.json", "{'servcie':{'name':'web'}}");
         assertThatThrownBy(this::open).hasMessageContainingAll("b.json", "'servcie'");
         write("a.hcl", "service {}");
-        assertThatThrownBy(this::open).hasMessageContainingAll("a.hcl", "HCL is not supported");
+        assertThatThrownBy(this::open).hasMessageContainingAll("a.hcl", "line 1: the name of a service");
     }
 
     private ServiceDirectory open() throws IOException {

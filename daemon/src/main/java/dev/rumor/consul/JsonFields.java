@@ -22,15 +22,19 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A JSON object that is read as Consul reads it: names ignore case and underscores, and a missing field or `null`
 /// has the zero value of its type.
+///
+/// An object from a file knows its lines, and has weak types: an object and a list of one object are the same, as
+/// are `80`, `80.0` and `"80"`.
 ///
 /// Each method throws an [IllegalArgumentException] with a sentence for the user. It never repeats a value, which
 /// can be a secret.
 public final class JsonFields {
 
-    private static final int MAX_DEPTH = 16;
+    static final int MAX_DEPTH = 16;
     private static final int MAX_QUOTED = 64;
     private static final JsonFactory FILES = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
@@ -38,7 +42,7 @@ public final class JsonFields {
             .build();
 
     /// A value of three bytes can need fifty times as much heap. The largest registration has about 65,000 values.
-    private static final int MAX_VALUES = 80_000;
+    static final int MAX_VALUES = 80_000;
 
     /// The input may be valid, but this node lacks the memory for it.
     public static final class TooLargeException extends IllegalArgumentException {
@@ -50,14 +54,38 @@ public final class JsonFields {
         }
     }
 
+    /// An error whose message begins with its line.
+    static final class LineException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1;
+
+        LineException(int line, @Nullable String problem) {
+            super("line " + line + ": " + problem);
+        }
+    }
+
     /// An array in a file that was skipped, and the number of fields before it.
     private record UnreadArray(byte[] file, int position) {}
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
     private final Set<String> used = new TreeSet<>();
+    private final Map<String, Integer> lines = new HashMap<>();
 
-    private JsonFields() {}
+    /// 0 unless the object is from a file.
+    private final int line;
+
+    JsonFields(int line) {
+        this.line = line;
+    }
+
+    void put(String name, Object value, int valueLine) {
+        values.put(name, value);
+        spellings.put(normal(name), name);
+        if (valueLine != line) {
+            lines.put(normal(name), valueLine);
+        }
+    }
 
     public static JsonFields parse(byte[] bytes) {
         return (JsonFields) parse(JsonBytes.JSON, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES));
@@ -74,9 +102,9 @@ public final class JsonFields {
         return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES, bytes, largeArrays));
     }
 
-    static List<JsonFields> parseArray(byte[] bytes) {
+    public static List<JsonFields> parseArray(byte[] bytes) {
         Object array = parse(JsonBytes.JSON, bytes, JsonToken.START_ARRAY, new Reader(Integer.MAX_VALUE));
-        return asList(JsonFields.class, array, "body", "an array of objects");
+        return new JsonFields(0).asList(JsonFields.class, array, "body", "an array of objects");
     }
 
     private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, Reader reader) {
@@ -120,15 +148,19 @@ public final class JsonFields {
             this.largeArrays = largeArrays;
         }
 
+        private int lineOf(JsonParser parser) {
+            return file.length == 0 ? 0 : parser.currentTokenLocation().getLineNr();
+        }
+
         private JsonFields readObject(JsonParser parser, int depth) throws IOException {
-            JsonFields fields = new JsonFields();
+            JsonFields fields = new JsonFields(lineOf(parser));
             int position = 0;
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName(), position++) {
                 if (parser.nextToken() != JsonToken.VALUE_NULL) {
                     boolean skips =
                             depth == 0 && parser.isExpectedStartArrayToken() && largeArrays.contains(normal(name));
-                    fields.values.put(name, skips ? new UnreadArray(file, position) : read(parser, depth + 1));
-                    fields.spellings.put(normal(name), name);
+                    int valueLine = lineOf(parser);
+                    fields.put(name, skips ? new UnreadArray(file, position) : read(parser, depth + 1), valueLine);
                     parser.skipChildren();
                 }
             }
@@ -161,6 +193,35 @@ public final class JsonFields {
         }
     }
 
+    /// Adds the line of this object to an error of the reader that has no line yet.
+    public <T> T read(Function<JsonFields, T> reader) {
+        try {
+            return reader.apply(this);
+        } catch (TooLargeException e) {
+            throw line == 0 ? e : new TooLargeException("line " + line + ": " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw line == 0 || e instanceof LineException ? e : new LineException(line, e.getMessage());
+        }
+    }
+
+    public int line() {
+        return line;
+    }
+
+    public int line(String name) {
+        return lines.getOrDefault(normal(name), line);
+    }
+
+    /// In their order and spelling.
+    public List<String> names() {
+        return List.copyOf(values.keySet());
+    }
+
+    /// Whether the field has another value than the zero value of its type.
+    public boolean isSet(String name) {
+        return !isZero(peek(name, ""));
+    }
+
     public boolean has(String name) {
         return spellings.containsKey(normal(name));
     }
@@ -174,7 +235,8 @@ public final class JsonFields {
     }
 
     public int integer(String name) {
-        if (take(name, BigInteger.ZERO) instanceof BigInteger number && number.bitLength() < Integer.SIZE) {
+        if (convert(BigInteger.class, take(name, BigInteger.ZERO)) instanceof BigInteger number
+                && number.bitLength() < Integer.SIZE) {
             return number.intValue();
         }
         throw invalid(name, "must be an integer of at most 32 bits");
@@ -217,7 +279,18 @@ public final class JsonFields {
     }
 
     public JsonFields object(String name) {
-        return as(JsonFields.class, take(name, new JsonFields()), name, "an object");
+        return as(JsonFields.class, take(name, new JsonFields(line)), name, "an object");
+    }
+
+    /// One object, which a file may repeat. Empty if the field is missing.
+    public List<JsonFields> blocks(String name) {
+        return line == 0 && has(name)
+                ? List.of(object(name))
+                : asList(JsonFields.class, take(name, List.of()), name, "an object");
+    }
+
+    public Map<String, JsonFields> objectMap(String name) {
+        return map(name, value -> as(JsonFields.class, value, name, "an object of objects"));
     }
 
     public List<JsonFields> objects(String name) {
@@ -239,8 +312,8 @@ public final class JsonFields {
             parser.nextValue();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 if (!parser.hasToken(JsonToken.VALUE_NULL)) {
-                    action.accept(
-                            as(JsonFields.class, new Reader(MAX_VALUES).read(parser, 2), name, "an array of objects"));
+                    Object element = new Reader(MAX_VALUES, array.file(), Set.of()).read(parser, 2);
+                    action.accept(as(JsonFields.class, element, name, "an array of objects"));
                 }
             }
         } catch (IOException e) {
@@ -269,8 +342,7 @@ public final class JsonFields {
         Stream.of(ignored).map(JsonFields::normal).forEach(used::add);
         values.forEach((name, value) -> {
             if (!used.contains(normal(name)) && !isZero(value)) {
-                throw invalid(
-                        name.substring(0, Math.min(name.length(), MAX_QUOTED)), "is not supported: " + explanation);
+                throw invalid(name, "is not supported: " + explanation);
             }
         });
     }
@@ -283,32 +355,56 @@ public final class JsonFields {
 
     private <V> Map<String, V> map(String name, Function<Object, V> convert) {
         Map<String, V> map = new HashMap<>();
-        object(name).values.forEach((key, value) -> map.put(key, convert.apply(value)));
+        blocks(name).forEach(block -> block.values.forEach((key, value) -> map.put(key, convert.apply(value))));
         return map;
     }
 
     private Object take(String name, Object zero) {
         used.add(normal(name));
+        return peek(name, zero);
+    }
+
+    private Object peek(String name, Object zero) {
         return values.getOrDefault(spellings.getOrDefault(normal(name), name), zero);
     }
 
-    private static <T> List<T> asList(Class<T> type, Object value, String name, String description) {
+    private <T> List<T> asList(Class<T> type, Object value, String name, String description) {
         List<?> elements = as(List.class, value, name, description);
         return elements.stream().map(each -> as(type, each, name, description)).toList();
     }
 
-    private static <T> T as(Class<T> type, Object value, String name, String description) {
+    private Object convert(Class<?> type, Object value) {
+        if (line == 0 || type.isInstance(value)) {
+            return value;
+        }
+        return switch (value) {
+            case JsonFields block when type == List.class -> List.of(block);
+            case List<?> list
+            when type == JsonFields.class && list.size() <= 1 ->
+                list.isEmpty() ? new JsonFields(line) : list.getFirst();
+            case Double number
+            when type == BigInteger.class && number == number.intValue() -> BigInteger.valueOf(number.intValue());
+            case String text when type == BigInteger.class && text.matches("0|-?[1-9]\\d{0,9}") -> new BigInteger(text);
+            case String text when type == Boolean.class && text.matches("true|false") -> Boolean.valueOf(text);
+            case BigInteger _, Boolean _ when type == String.class -> value.toString();
+            default -> value;
+        };
+    }
+
+    private <T> T as(Class<T> type, Object written, String name, String description) {
+        Object value = convert(type, written);
         if (!type.isInstance(value)) {
             throw invalid(name, "must be " + description);
         }
         return type.cast(value);
     }
 
-    private static String normal(String name) {
+    static String normal(String name) {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    private static IllegalArgumentException invalid(String name, String problem) {
-        return new IllegalArgumentException("the field '" + name + "' " + problem);
+    public IllegalArgumentException invalid(String name, String problem) {
+        String message = "the field '" + name.substring(0, Math.min(name.length(), MAX_QUOTED)) + "' " + problem;
+        return line == 0 ? new IllegalArgumentException(message) : new LineException(line(name), message);
     }
 }
