@@ -1,11 +1,14 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 /// The files in `deploy` run this command before each start. The container image has no shell that could do this.
 final class InitCommand implements Callable<Integer> {
@@ -33,13 +37,17 @@ final class InitCommand implements Callable<Integer> {
     private final Stdio stdio;
     private Path directory;
     private Path metricsToken;
+    private String client;
+    private String rights;
+    private Path bearerFile;
+    private CommandSpec spec;
 
     InitCommand(Stdio stdio) {
         this.stdio = stdio;
     }
 
     CommandSpec spec() {
-        return new CommandBuilder("init", this, DESCRIPTION)
+        spec = new CommandBuilder("init", this, DESCRIPTION)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .paramLabel("DIR")
@@ -55,20 +63,44 @@ final class InitCommand implements Callable<Integer> {
                                         + " exists. The group of the file can read it."),
                         UserText::path,
                         value -> metricsToken = value)
+                .option(named("--as", "NAME", "Also add this client."), Rights::parseName, value -> client = value)
+                .option(
+                        named("--allow", "RIGHTS", "Add these rights to the client, see 'rumor token --help'."),
+                        TokenCommand::parseRights,
+                        value -> rights = value)
+                .option(
+                        named("--bearer-file", "FILE", "Like --metrics-token, but for the client of --as."),
+                        UserText::path,
+                        value -> bearerFile = value)
                 .spec();
+        return spec;
     }
 
     @Override
     public Integer call() {
+        if ((client == null) != (rights == null && bearerFile == null)) {
+            throw new ParameterException(spec.commandLine(), "use --as together with --allow or --bearer-file");
+        }
         Path access = directory.resolve("access");
         create(directory.resolve("cluster.secret"), ClusterSecrets.generate() + "\n", OWNER);
         create(access, "# The clients and their rights, see 'rumor token --help'.\n", OWNER);
         if (metricsToken != null && !Files.exists(metricsToken)) {
-            Token token = Token.generate("prometheus", Token.Trust.ofKeys(List.of()));
-            append(access, "\nprometheus metrics\nprometheus token " + token.id() + "\n");
-            create(metricsToken, token.bearer(), OWNER_AND_GROUP);
+            addLine(access, "prometheus metrics");
+            createBearer(access, "prometheus", metricsToken);
+        }
+        if (rights != null) {
+            addLine(access, client + " " + rights);
+        }
+        if (bearerFile != null && !Files.exists(bearerFile)) {
+            createBearer(access, client, bearerFile);
         }
         return ExitCode.DONE.number();
+    }
+
+    private void createBearer(Path access, String name, Path file) {
+        Token token = Token.generate(name, Token.Trust.ofKeys(List.of()));
+        addLine(access, name + " token " + token.id());
+        create(file, token.bearer(), OWNER_AND_GROUP);
     }
 
     /// Renames a complete temporary file, so that a crash leaves no partial file behind.
@@ -95,9 +127,14 @@ final class InitCommand implements Callable<Integer> {
         stdio.out().flush();
     }
 
-    private static void append(Path file, String text) {
+    /// Appends the line unless the file has it. Several commands can do this at the same time.
+    private static void addLine(Path file, String line) {
         try {
-            Files.writeString(file, text, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+            String before = CredentialFiles.read(file, "access");
+            if (before.replace("\uFEFF", "").lines().noneMatch(line::equals)) {
+                String separator = before.endsWith("\n") ? "" : "\n";
+                Files.writeString(file, separator + line + "\n", StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+            }
         } catch (IOException e) {
             throw cannotWrite(file, e);
         }

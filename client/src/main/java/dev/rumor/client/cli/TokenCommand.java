@@ -97,7 +97,7 @@ final class TokenCommand implements Callable<Integer> {
         return spec;
     }
 
-    private static String parseRights(String text) {
+    static String parseRights(String text) {
         List<String> words = List.of(text.strip().split("\\s+"));
         Rights.parseRules(words);
         if (words.stream().anyMatch(word -> word.startsWith("#"))) {

@@ -13,6 +13,28 @@ import org.junit.jupiter.api.io.TempDir;
 class InitCommandTest {
 
     @Test
+    void addsAClientOnlyOnce(@TempDir Path directory) throws IOException {
+        Path access = Files.writeString(directory.resolve("access"), "\uFEFFops admin\r\nweb get *");
+        Path token = directory.resolve("web.token");
+        for (int run = 0; run < 2; run++) {
+            Cli.run("init", directory.toString(), "--as=web", "--allow=register web", "--bearer-file=" + token);
+            Cli.run("init", directory.toString(), "--as=ops", "--allow=admin");
+        }
+        assertThat(access)
+                .content()
+                .hasLineCount(4)
+                .contains("web get *\nweb register web\nweb token ", Token.bearerHash(Files.readString(token)));
+    }
+
+    @Test
+    void refusesAnIncompleteClient(@TempDir Path directory) {
+        for (String option : new String[] {"--as=web", "--allow=admin", "--bearer-file=" + directory.resolve("t")}) {
+            assertThat(Cli.run("init", directory.toString(), option).err()).contains("use --as together with");
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void createsPrivateFilesOnlyOnce(@TempDir Path directory) throws IOException {
         Path token = directory.resolve("metrics.token");
         Path secretFile = directory.resolve("new/cluster.secret");
