@@ -1,16 +1,15 @@
-# Five daemons and a Prometheus that watches them; with `--profile grafana`, dashboards. For docker-compose 1.29 and
-# later, and for `docker compose`.
+# Five daemons and a Prometheus that watches them; with `--profile grafana`, dashboards; with `--profile discovery`, the
+# Consul API, DNS, and an application behind Traefik. For docker-compose 1.29 and later, and for `docker compose`.
 #
 #   docker-compose -f deploy/compose.yaml up --detach
 #   docker-compose -f deploy/compose.yaml up --detach --scale rumor=25
 #   docker-compose -f deploy/compose.yaml down --volumes
 #
-# RUMOR_IMAGE, PROMETHEUS_IMAGE, GRAFANA_IMAGE   which images
-# PROMETHEUS_PORT, GRAFANA_PORT                  at which ports of this host's loopback (9090, 3000)
+# docs/docker.md lists the variables for images and ports.
 
 services:
   # Creates the secret, the access file and the token for Prometheus at the first start.
-  init:
+  init: &init
     image: ${RUMOR_IMAGE:-rumor}
     command: init /credentials --metrics-token /data/metrics.token
     environment: &credentials
@@ -25,7 +24,7 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
 
-  rumor:
+  rumor: &daemon
     image: ${RUMOR_IMAGE:-rumor}
     # The name `rumor` resolves to the addresses of all daemons.
     command: daemon --seeds rumor:7400
@@ -89,7 +88,107 @@ services:
       - grafana:/var/lib/grafana
     restart: unless-stopped
 
+  # A member that serves the Consul API and DNS. There is only one, because an application must send all requests
+  # about its instance to the same daemon.
+  agent:
+    <<: *daemon
+    profiles: [discovery]
+    hostname: agent
+    # With --transient, the cluster does not wait for this member after you have stopped it.
+    command: >-
+      daemon --seeds rumor:7400 --transient --consul-http 0.0.0.0:8500 --dns 0.0.0.0:53
+      --check-networks ${CHECK_NETWORKS:-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
+    depends_on:
+      rumor: {condition: service_started}
+      init-web: {condition: service_completed_successfully}
+      init-traefik: {condition: service_completed_successfully}
+    ports:
+      - "127.0.0.1::7500"
+      - "127.0.0.1:${CONSUL_PORT:-8500}:8500"
+      - "127.0.0.1:${DNS_PORT:-8600}:53/udp"
+      - "127.0.0.1:${DNS_PORT:-8600}:53/tcp"
+    networks:
+      default:
+      dns:
+        ipv4_address: &name-server ${DNS_NETWORK:-198.18.53}.53
+    sysctls:
+      net.ipv4.ip_unprivileged_port_start: 53
+    deploy:
+      resources:
+        limits:
+          memory: 1G
+
+  # Each token has its own volume, so that a container can read no other credentials.
+  init-web: &init-client
+    <<: *init
+    profiles: [discovery]
+    depends_on: *after-init
+    command: init /credentials --as web --allow 'register web' --bearer-file /data/token
+    volumes: ["credentials:/credentials", "web-token:/data"]
+
+  init-traefik:
+    <<: *init-client
+    command: init /credentials --as traefik --allow 'discover *' --bearer-file /data/token
+    volumes: ["credentials:/credentials", "traefik-token:/data"]
+
+  init-prometheus:
+    <<: *init-client
+    command: init /credentials --as prometheus --allow 'discover *'
+    volumes: ["credentials:/credentials"]
+
+  # The example application. Each container registers itself.
+  web:
+    <<: &consul-client
+      profiles: [discovery]
+      depends_on: [agent]
+      # This group can read the token.
+      user: "65534:65532"
+      environment:
+        CONSUL_HTTP_ADDR: https://agent:8500
+        CONSUL_HTTP_TOKEN_FILE: /run/secrets/rumor/token
+        # With a secret, each daemon signs its own certificate.
+        CONSUL_HTTP_SSL_VERIFY: "false"
+      restart: unless-stopped
+      read_only: true
+      cap_drop: [ALL]
+      security_opt: ["no-new-privileges:true"]
+    image: ${PYTHON_IMAGE:-python:3.13-slim}
+    command: python3 /example/web.py --reachable-from rumor
+    volumes: ["./example:/example:ro", "web-token:/run/secrets/rumor:ro"]
+    # These two lines let a container resolve names such as web.service.consul.
+    networks: [default, dns]
+    dns: [*name-server]
+    deploy:
+      replicas: 2
+
+  traefik:
+    <<: *consul-client
+    image: ${TRAEFIK_IMAGE:-traefik:v3.7.1}
+    command:
+      - --entryPoints.web.address=:8000
+      - --providers.consulCatalog.endpoint.address=agent:8500
+      - --providers.consulCatalog.endpoint.scheme=https
+      - --providers.consulCatalog.endpoint.tls.insecureSkipVerify=true
+      - --providers.consulCatalog.exposedByDefault=false
+      - --providers.consulCatalog.refreshInterval=1s
+      - --global.checkNewVersion=false
+      - --global.sendAnonymousUsage=false
+    ports:
+      - "127.0.0.1:${TRAEFIK_PORT:-8000}:8000"
+    volumes: ["traefik-token:/run/secrets/rumor:ro"]
+
+networks:
+  # Docker needs a fixed address for a name server. This range is neither public nor in the pools of Docker.
+  dns:
+    internal: true
+    ipam:
+      config:
+        - subnet: ${DNS_NETWORK:-198.18.53}.0/24
+          ip_range: ${DNS_NETWORK:-198.18.53}.128/25
+
 volumes:
+  web-token:
+  traefik-token:
   credentials:
   metrics-token:
   prometheus:

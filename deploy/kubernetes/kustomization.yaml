@@ -7,3 +7,5 @@ resources:
   - services.yaml
   - statefulset.yaml
   - disruption-budget.yaml
+# For the Consul API and DNS:
+#components: [discovery]

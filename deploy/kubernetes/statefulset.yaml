@@ -54,9 +54,10 @@ spec:
             # A name that follows it to its next address.
             - --advertise
             - $(POD_NAME).rumor:7400
-            # The names that pods in other namespaces use.
+            # The names that other pods use.
             - --http-hosts
             - >-
+              $(POD_NAME).rumor,
               rumor-client.$(POD_NAMESPACE),
               rumor-client.$(POD_NAMESPACE).svc,
               rumor-client.$(POD_NAMESPACE).svc.cluster.local,

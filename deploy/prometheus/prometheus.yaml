@@ -13,7 +13,7 @@ scrape_configs:
       # Prometheus 2.34 has no default for the type in http_sd_configs.
       type: Bearer
       credentials_file: /run/secrets/rumor/metrics.token
-    # With a secret, each daemon signs its own certificate. The token can read only metrics. If the daemons use
+    # With a secret, each daemon signs its own certificate. The token cannot read keys. If the daemons use
     # --tls-cert, set ca_file instead.
     tls_config: &tls
       insecure_skip_verify: true
@@ -22,3 +22,14 @@ scrape_configs:
         authorization: *token
         tls_config: *tls
         refresh_interval: 5s
+
+  # The instances with the tag `metrics`. The list is empty unless the token has the right `discover`.
+  - job_name: services
+    http_sd_configs:
+      - url: https://rumor:7500/v1/prometheus/services?tag=metrics
+        authorization: *token
+        tls_config: *tls
+        refresh_interval: 5s
+    relabel_configs:
+      - source_labels: [__meta_rumor_service]
+        target_label: service

@@ -12,7 +12,17 @@ imagePullSecrets: []
 # An existing secret with the files of `rumor init`. It is mounted at /credentials.
 secretName: rumor
 
+# Runs without the secret, TLS and tokens. Every pod that reaches a daemon can then read and change everything.
+insecure: false
+
 clusterDomain: cluster.local
+
+discovery:
+  # Serves the Consul API and DNS, and lets health checks connect to the private IPv4 networks. To allow only the
+  # network of your pods, set settings.check-networks. DNS has no tokens.
+  enabled: false
+  # A fixed address for the DNS service, so that the configuration of CoreDNS survives a reinstallation.
+  dnsClusterIP: ""
 
 # Options of `rumor daemon` without the dashes, such as `retain-for: 7d`. They replace those of the chart, except that
 # `http-hosts` adds names. A value can use $(POD_NAME), $(POD_NAMESPACE) and $(NODE_NAME).

@@ -6,3 +6,5 @@ kind: Kustomization
 resources:
   - services.yaml
   - daemonset.yaml
+# For the Consul API and DNS:
+#components: [../discovery]

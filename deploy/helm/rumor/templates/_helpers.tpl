@@ -16,29 +16,49 @@ labels:
   {{- include "rumor.labels" . | nindent 2 }}
 {{- end }}
 
+{{/* After `helm upgrade --reuse-values` from an older chart, .Values.discovery is nil; parentheses allow this. */}}
 {{- define "rumor.arguments" -}}
 {{- $name := include "rumor.name" . -}}
-{{- $all := dict "access-file" "/credentials/access" "seeds" (print $name ":7400") -}}
-{{- if not (hasKey .Values.settings "tls-cert") -}}
-  {{- $_ := set $all "secret-file" "/credentials/cluster.secret" -}}
+{{- $domain := print ".svc." (trimSuffix "." .Values.clusterDomain) -}}
+{{- $all := dict "seeds" (print $name ":7400") -}}
+{{- if .Values.insecure -}}
+  {{- $_ := set $all "insecure" true -}}
+{{- else -}}
+  {{- $_ := set $all "access-file" "/credentials/access" -}}
+  {{- if not (hasKey .Values.settings "tls-cert") -}}
+    {{- $_ := set $all "secret-file" "/credentials/cluster.secret" -}}
+  {{- end -}}
 {{- end -}}
+{{- $fixed := list "listen" "http" "data-dir" -}}
+{{- if (.Values.discovery).enabled -}}
+  {{- $_ := set $all "consul-http" "0.0.0.0:8500" -}}
+  {{- $_ := set $all "dns" "0.0.0.0:8600" -}}
+  {{- $_ := set $all "check-networks" "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16" -}}
+  {{- $fixed = concat $fixed (list "consul-http" "dns") -}}
+{{- end -}}
+{{- $hosts := list (get .Values.settings "http-hosts" | join ",") -}}
 {{- $services := list (print $name "-client") -}}
 {{- if eq .Values.kind "DaemonSet" -}}
   {{- $_ := set $all "name" "$(NODE_NAME)" -}}
   {{- $_ := set $all "transient" true -}}
 {{- else -}}
-  {{- $_ := set $all "advertise" (print "$(POD_NAME)." $name ":7400") -}}
-  {{- $services = append $services (print "$(POD_NAME)." $name) -}}
+  {{- $pod := print "$(POD_NAME)." $name -}}
+  {{- $services = append $services $pod -}}
+  {{- $hosts = append $hosts $pod -}}
+  {{- if (.Values.discovery).enabled -}}
+    {{- /* DNS answers contain this name. The short one, such as rumor-0.rumor, would be in Rumor's own zone. */ -}}
+    {{- $pod = print $pod ".$(POD_NAMESPACE)" $domain -}}
+  {{- end -}}
+  {{- $_ := set $all "advertise" (print $pod ":7400") -}}
 {{- end -}}
 {{- range $key, $value := .Values.settings -}}
-  {{- if has $key (list "listen" "http" "data-dir") -}}
+  {{- if has $key $fixed -}}
     {{- fail (print "settings." $key " cannot be changed, because the services, probes and volumes depend on it") -}}
   {{- end -}}
   {{- $_ := set $all $key $value -}}
 {{- end -}}
-{{- $hosts := list (get $all "http-hosts" | join ",") -}}
 {{- range $service := append $services $name -}}
-  {{- range list "" ".svc" (print ".svc." (trimSuffix "." $.Values.clusterDomain)) -}}
+  {{- range list "" ".svc" $domain -}}
     {{- $hosts = append $hosts (print $service ".$(POD_NAMESPACE)" .) -}}
   {{- end -}}
 {{- end -}}

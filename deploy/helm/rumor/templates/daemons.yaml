@@ -100,6 +100,14 @@ spec:
               containerPort: 7400
             - name: http
               containerPort: 7500
+            {{- if (.Values.discovery).enabled }}
+            - name: consul
+              containerPort: 8500
+            # Also TCP. An upgrade merges this list by number, so a number must not appear twice.
+            - name: dns
+              containerPort: 8600
+              protocol: UDP
+            {{- end }}
           # The daemon has five minutes to read its log.
           startupProbe:
             httpGet:
@@ -132,10 +140,12 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
+            {{- if not .Values.insecure }}
             # Without subPath, so that changes of the secret reach the running daemon.
             - name: credentials
               mountPath: /credentials
               readOnly: true
+            {{- end }}
             # Netty unpacks its native library here.
             - name: tmp
               mountPath: /tmp
@@ -146,11 +156,13 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        {{- if not .Values.insecure }}
         # docs/kubernetes.md explains how to create this secret.
         - name: credentials
           secret:
             secretName: {{ .Values.secretName | quote }}
             defaultMode: 288 # r--r-----
+        {{- end }}
         {{- if $perNode }}
         - name: data
           hostPath:

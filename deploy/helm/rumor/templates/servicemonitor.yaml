@@ -16,6 +16,7 @@ spec:
     - port: http
       path: /metrics
       interval: 15s
+      {{- if not .Values.insecure }}
       scheme: https
       authorization:
         credentials:
@@ -24,4 +25,5 @@ spec:
       # With a secret, each daemon signs its own certificate. The token can read only metrics.
       tlsConfig:
         insecureSkipVerify: true
+      {{- end }}
 {{- end }}

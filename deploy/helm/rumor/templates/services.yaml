@@ -1,4 +1,5 @@
 {{- range $component := list "gossip" "client" }}
+{{- $registers := and ($.Values.discovery).enabled (eq $component "client") }}
 ---
 apiVersion: v1
 kind: Service
@@ -15,6 +16,13 @@ spec:
   # Each pod reaches the daemon on its own node.
   internalTrafficPolicy: Local
   {{- end }}
+  {{- if $registers }}
+  # Only the daemon that has registered an instance can update or remove it. Kubernetes allows at most one day.
+  sessionAffinity: ClientIP
+  sessionAffinityConfig:
+    clientIP:
+      timeoutSeconds: 86400
+  {{- end }}
   selector:
     {{- include "rumor.labels" $ | nindent 4 }}
   ports:
@@ -24,4 +32,9 @@ spec:
     - name: http
       port: 7500
       targetPort: http
+    {{- if $registers }}
+    - name: consul
+      port: 8500
+      targetPort: consul
+    {{- end }}
 {{- end }}

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Runs `deploy/compose.yaml` as a separate project with the image of this build, and with Prometheus on a free
-/// port. Closing removes the containers and their volumes.
+/// Runs `deploy/compose.yaml` as a separate project with the image of this build, and on free ports.
+/// Closing removes the containers and their volumes.
 final class Compose implements AutoCloseable {
 
     private final List<String> command;
@@ -23,14 +23,32 @@ final class Compose implements AutoCloseable {
                 "RUMOR_IMAGE",
                 image.name(),
                 "PROMETHEUS_PORT",
-                "0");
+                "0",
+                "TRAEFIK_PORT",
+                "0",
+                "CONSUL_PORT",
+                "0",
+                "DNS_PORT",
+                "0",
+                "DNS_NETWORK",
+                "198.19." + ProcessHandle.current().pid() % 256);
     }
 
     /// Uses `docker-compose` if `docker` has no `compose` command.
     static Compose up(RumorImage image) {
-        Compose compose = new Compose(command(), image);
+        return up(new Compose(command(), image), "up", "--detach");
+    }
+
+    /// Starts only one daemon of the service `rumor`, to save time.
+    static Compose upWithProfile(RumorImage image, String profile) {
+        List<String> command = Stream.concat(command().stream(), Stream.of("--profile", profile))
+                .toList();
+        return up(new Compose(command, image), "up", "--detach", "--scale", "rumor=1");
+    }
+
+    private static Compose up(Compose compose, String... arguments) {
         try {
-            compose.run("up", "--detach");
+            compose.run(arguments);
             return compose;
         } catch (Docker.CommandFailedException e) {
             compose.close();

@@ -67,6 +67,11 @@ class ComposeIT {
     }
 
     @Test
+    void discoveryDoesNotRunWithoutItsProfile() {
+        assertThat(compose.run("ps")).contains("7500").doesNotContain("agent", "traefik", "8500/tcp", "53/udp");
+    }
+
+    @Test
     void aRecordBroadcastOverHttpsCanBeReadOnAnotherDaemon(@TempDir Path directory) throws Exception {
         String token = compose.run(
                 "run",

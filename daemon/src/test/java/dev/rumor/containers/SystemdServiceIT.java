@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
+import dev.rumor.docs.DocumentationPage;
 import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,22 @@ class SystemdServiceIT {
         mount -t tmpfs tmpfs /sys/fs/cgroup
         mount -t cgroup2 cgroup2 /sys/fs/cgroup
         exec /lib/systemd/systemd
+        """;
+
+    /// Only the user `consul` can read the directory. The second check needs to see a process of root.
+    private static final String CONSUL_DIRECTORY = """
+        set -e
+        useradd --system --user-group consul
+        umask 077
+        mkdir /etc/consul.d
+        cd /etc/consul.d
+        printf '#!/bin/sh -e\\nfile=$(mktemp)\\ndf / >$file\\ngrep -q / $file\\nrm $file\\n' >disk.sh
+        chmod u+x disk.sh
+        service='service {\\n name = "%s"\\n check {\\n args = [%s]\\n interval = "1s"\\n }\\n}\\n'
+        printf "$service" disk '"/etc/consul.d/disk.sh"' >disk.hcl
+        printf "$service" process '"grep", "systemd", "/proc/1/comm"' >process.hcl
+        chown -R consul:consul .
+        printf '[Service]\\nProtectProc=default\\n' >/etc/systemd/system/rumor.service.d/override.conf
         """;
 
     private String host;
@@ -91,6 +108,20 @@ class SystemdServiceIT {
         sh("rumor set key the-value && systemctl stop rumor && grep the-value /var/lib/rumor/*/*/keys.db");
         sh("rm -r /var/lib/rumor && systemctl start rumor && : </dev/tcp/127.0.0.1/7400");
         assertThat(sh("systemctl is-active rumor")).isEqualTo("active");
+    }
+
+    @Test
+    void theDocumentedStepsRunTheScriptChecksOfAConsulAgent() {
+        sh(CONSUL_DIRECTORY);
+        sh("dpkg --install /packages/rumor_*_amd64.deb");
+        DocumentationPage.read("docs/systemd.md")
+                .blocks("sh")
+                .filter(block -> block.text().contains("/etc/consul.d"))
+                .forEach(block -> sh("set -e\n" + block.text().replace("sudo ", "")));
+
+        await().untilAsserted(() -> assertThat(sh("rumor service list"))
+                .containsPattern("disk .* passing")
+                .containsPattern("process .* passing"));
     }
 
     private String sh(String script) {

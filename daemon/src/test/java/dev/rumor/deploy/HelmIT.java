@@ -1,5 +1,8 @@
 package dev.rumor.deploy;
 
+import static dev.rumor.deploy.HelmChart.CHART;
+import static dev.rumor.deploy.HelmChart.render;
+import static dev.rumor.deploy.HelmChart.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,8 +12,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Installs the chart and the plain manifests in a real API server, and starts daemons with their settings.
 @Tag("slow")
 class HelmIT {
-
-    private static final String CHART = "deploy/helm/rumor --set image.repository=rumor";
 
     private final Token token = Token.generate("web", Token.Trust.ofKeys(List.of()));
     private final List<Integer> ports = DaemonProcess.freePorts(2);
@@ -48,7 +47,8 @@ class HelmIT {
         }
     }
 
-    private static void install(ApiServer server, String namespace, String kind, String manifests, String level) {
+    private void install(ApiServer server, String namespace, String kind, String manifests, String level)
+            throws IOException {
         String plain = namespace + "-plain";
         for (String each : List.of(namespace, plain)) {
             server.kubectl("create namespace " + each);
@@ -60,7 +60,29 @@ class HelmIT {
                 .doesNotContain("PodSecurity", "unknown field");
         server.helm("upgrade rumor " + chart);
         server.kubectl("apply --validate=strict --kustomize " + manifests + " -n " + plain);
+        assertSameContainer(server, kind, namespace, plain);
 
+        assertThat(server.helm("upgrade rumor " + chart + " --set discovery.enabled=true"))
+                .contains("https://rumor-client." + namespace + ":8500")
+                .doesNotContain("PodSecurity", "unknown field");
+        server.kubectl("apply --validate=strict --kustomize " + withDiscovery(manifests, kind) + " -n " + plain);
+        assertSameContainer(server, kind, namespace, plain);
+        String services = "get services -o jsonpath={..spec.ports}{..spec.sessionAffinityConfig} -n ";
+        assertThat(server.kubectl(services + namespace))
+                .contains("dns-udp", "dns-tcp", "consul", "86400")
+                .isEqualTo(server.kubectl(services + plain));
+    }
+
+    /// Returns a copy of the manifests in which the component is enabled.
+    private Path withDiscovery(String manifests, String name) throws IOException {
+        Path copy = directory.resolve(name);
+        ExternalTool.required("cp").run("", "-R", "deploy/kubernetes", copy.toString());
+        Path file = Path.of(manifests.replace("deploy/kubernetes", copy.toString()), "kustomization.yaml");
+        return Files.writeString(file, Files.readString(file).replace("#components", "components"))
+                .getParent();
+    }
+
+    private static void assertSameContainer(ApiServer server, String kind, String namespace, String plain) {
         String get = "get " + kind + " rumor -o json -n ";
         Container ofChart = container(KubernetesManifests.parse(server.kubectl(get + namespace)));
         Container ofManifests = container(KubernetesManifests.parse(server.kubectl(get + plain)));
@@ -99,8 +121,24 @@ class HelmIT {
                 .contains("keys.example.org", "rumor-client.rumor.svc.example.org");
     }
 
+    /// A release of an older chart has none of these values.
+    @Test
+    void securityIsOnAndDiscoveryIsOffByDefault() {
+        for (String values : List.of("{}", "{discovery: null, insecure: null}")) {
+            List<HasMetadata> objects = render(values);
+            assertThat(objects).hasSize(3);
+            assertThat(settings(objects, "n0"))
+                    .containsOnlyKeys("access-file", "secret-file", "http-hosts", "name", "seeds", "transient");
+            assertThat(HelmChart.service(objects, "rumor-client").getPorts())
+                    .extracting(ServicePort::getPort)
+                    .containsExactly(7400, 7500);
+        }
+    }
+
     @Test
     void invalidValuesAreRefused() {
+        assertThatThrownBy(() -> render("{discovery: {enabled: true}, settings: {dns: 53}}"))
+                .hasMessageContaining("settings.dns cannot be changed");
         assertThatThrownBy(() -> render("kind: Deployment")).hasMessageContaining("StatefulSet");
         assertThatThrownBy(() -> render("statefulSet: {replica: 3}")).hasMessageContaining("replica");
         assertThatThrownBy(() -> render("settings: {data-dir: /x}")).hasMessageContaining("cannot be changed");
@@ -171,26 +209,7 @@ class HelmIT {
         return ExternalTool.required("curl").run("", arguments.toArray(String[]::new));
     }
 
-    private static List<HasMetadata> render(String values) {
-        String text = ExternalTool.required("helm").run(values, ("template rumor " + CHART + " -f -").split(" "));
-        return Stream.of(text.split("(?m)^---$"))
-                .filter(each -> each.contains("apiVersion"))
-                .map(KubernetesManifests::parse)
-                .toList();
-    }
-
-    private static Map<String, String> settings(List<HasMetadata> objects, String name) {
-        HasMetadata daemons = objects.stream()
-                .filter(each -> each.getKind().endsWith("Set"))
-                .findFirst()
-                .orElseThrow();
-        return KubernetesManifests.settings(container(daemons), name);
-    }
-
     private static Container container(HasMetadata daemons) {
-        var template = daemons instanceof DaemonSet perNode
-                ? perNode.getSpec().getTemplate()
-                : ((StatefulSet) daemons).getSpec().getTemplate();
-        return template.getSpec().getContainers().getFirst();
+        return HelmChart.pod(List.of(daemons)).getContainers().getFirst();
     }
 }
