@@ -102,8 +102,8 @@ final class HttpApi implements AutoCloseable {
                 !config.get(NodeSettings.FIRST)
                         && !config.get(NodeSettings.SEEDS).isEmpty());
         DefinitionReader reader = new DefinitionReader(
-                body -> DefinitionJson.service(JsonFields.parse(body)),
-                body -> DefinitionJson.check(JsonFields.parse(body)));
+                body -> DefinitionJson.nativeService(JsonFields.parse(body)),
+                body -> DefinitionJson.nativeCheck(JsonFields.parse(body)));
         PlanReader plans = new PlanReader(RolloutPlanJson::rollout, RolloutPlanJson::deployment);
         List<Route> routes = new ArrayList<>(Routes.of(node, options, metrics, spreads, server.loop()));
         routes.addAll(Routes.ofServices(node, options, metrics, reader, address()));

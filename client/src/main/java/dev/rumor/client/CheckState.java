@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 /// The state of a health check.
 ///
 /// @param id unique among the checks of a member
-/// @param kind `http`, `tcp`, `ttl`, `grpc`, `script` or `maintenance`
+/// @param kind `http`, `tcp`, `ttl`, `grpc`, `script`, `maintenance`, or `stated` on an external node
 /// @param notes the notes of the definition, or the reason for the maintenance
 /// @param output a short description of the result. The catalogue has the output of the last change of the status
 /// @param serviceId the id of the instance; empty for a check of the member

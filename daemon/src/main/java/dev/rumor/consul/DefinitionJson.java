@@ -1,97 +1,110 @@
 package dev.rumor.consul;
 
 import dev.rumor.client.CheckDefinition;
-import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
-import java.time.Duration;
-import java.util.Locale;
+import dev.rumor.client.TaggedAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Reads Consul's definitions of services and checks. Each method throws an [IllegalArgumentException] with a
 /// sentence for the user.
 public final class DefinitionJson {
 
+    private static final String NO_MESH = "Rumor has no service mesh";
+
     private DefinitionJson() {}
 
     public static ServiceDefinition service(JsonFields json) {
-        ServiceDefinition service = ServiceDefinition.of(json.text("Name"), json.integer("Port"))
-                .withId(json.text("ID"))
-                .withAddress(json.text("Address"))
-                .withTags(json.texts("Tags"))
-                .withMeta(json.textMap("Meta"))
-                .withTagOverride(json.flag("EnableTagOverride"))
-                .withChecks(Stream.concat(Stream.of(json.object("Check")), json.objects("Checks").stream())
-                        .filter(check -> !check.isZero())
-                        .map(DefinitionJson::check)
-                        .toList());
-        JsonFields weights = json.object("Weights");
-        // An empty object is enough to request a sidecar.
-        if (json.object("Connect").has("SidecarService")) {
-            throw new IllegalArgumentException(
-                    "the field 'SidecarService' is not supported: Rumor has no service mesh");
-        }
-        json.refuseOthers("a service has Name, ID, Address, Port, Tags, Meta, Weights, Check and Checks", "Token");
-        return weights.isZero()
-                ? service
-                : service.withWeight(weights.integer("Passing")).withWarningWeight(weights.integer("Warning"));
+        return service(json, CheckJson.CONSUL);
     }
 
     public static CheckDefinition check(JsonFields json) {
-        json.refuseOthers(
-                "Rumor has HTTP, TCP, gRPC, TTL and script checks",
-                ("ID CheckID Name ServiceID Notes Status DeregisterCriticalServiceAfter TTL TCP HTTP Interval Timeout"
-                                + " Method Header Body TLSSkipVerify DisableRedirects OutputMaxSize Token GRPC Args"
-                                + " GRPCUseTLS TCPUseTLS TLSServerName SuccessBeforePassing FailuresBeforeWarning"
-                                + " FailuresBeforeCritical")
-                        .split(" "));
-        String status = json.text("Status");
-        return ofKind(json)
-                .withId(json.text(json.text("CheckID").isEmpty() ? "ID" : "CheckID"))
-                .withName(json.text("Name"))
-                .withServiceId(json.text("ServiceID"))
-                .withNotes(json.text("Notes"))
-                .withInitialStatus(status.isEmpty() ? CheckStatus.CRITICAL : CheckStatus.parse(status))
-                .withDeregisterAfter(json.duration("DeregisterCriticalServiceAfter"));
+        return CheckJson.CONSUL.read(json);
     }
 
-    private static CheckDefinition ofKind(JsonFields json) {
-        String url = json.text("HTTP");
-        String address = json.text("TCP");
-        Duration ttl = json.duration("TTL");
-        if (Stream.of(
-                                url.isEmpty(),
-                                address.isEmpty(),
-                                ttl.isZero(),
-                                json.text("GRPC").isEmpty(),
-                                json.texts("Args").isEmpty())
-                        .filter(isUnset -> !isUnset)
-                        .count()
-                != 1) {
-            throw new IllegalArgumentException("a check needs exactly one of the fields HTTP, TCP, GRPC, TTL and Args");
+    /// For Rumor's own HTTP API, whose checks follow redirects only on request.
+    public static ServiceDefinition nativeService(JsonFields json) {
+        return service(json, CheckJson.NATIVE);
+    }
+
+    public static CheckDefinition nativeCheck(JsonFields json) {
+        return CheckJson.NATIVE.read(json);
+    }
+
+    private static ServiceDefinition service(JsonFields json, CheckJson checks) {
+        ServiceDefinition service = instance(json, "Name")
+                .withChecks(Stream.concat(json.blocks("Check").stream(), json.objects("Checks").stream())
+                        .filter(check -> !check.isZero())
+                        .map(check -> check.read(checks::read))
+                        .toList());
+        json.refuseOthers(
+                "a service has Name, ID, Address, Port, TaggedAddresses, Tags, Meta, Weights, Check and Checks",
+                "Token");
+        return service;
+    }
+
+    /// Reads a service without its checks. The caller refuses the remaining fields.
+    static ServiceDefinition instance(JsonFields json, String nameField) {
+        refuseMesh(json);
+        requireDefaultNamespace(json);
+        refuse(json, "SocketPath", "an instance has an Address and a Port; put the path into Meta");
+        refuse(json, "Ports", "use Port, and TaggedAddresses or further instances for the other ports");
+        json.object("Locality"); // only a mesh uses it
+        ServiceDefinition service = ServiceDefinition.of(json.text(nameField), json.integer("Port"))
+                .withId(json.text("ID"))
+                .withAddress(json.text("Address"))
+                .withTaggedAddresses(taggedAddresses(json))
+                .withTags(json.texts("Tags"))
+                .withMeta(json.textMap("Meta"))
+                .withTagOverride(json.flag("EnableTagOverride"));
+        return withWeights(service, json.object("Weights"));
+    }
+
+    /// In Consul, a missing weight is 1 in a file, and 0 in a request.
+    private static ServiceDefinition withWeights(ServiceDefinition service, JsonFields weights) {
+        int missing = weights.line() > 0 ? 1 : 0;
+        int passing = weights.has("Passing") ? weights.integer("Passing") : missing;
+        int warning = weights.has("Warning") ? weights.integer("Warning") : missing;
+        return passing == 0 && weights.isZero()
+                ? service
+                : service.withWeight(passing).withWarningWeight(warning);
+    }
+
+    private static Map<String, TaggedAddress> taggedAddresses(JsonFields json) {
+        Map<String, TaggedAddress> addresses = new HashMap<>();
+        json.objectMap("TaggedAddresses").forEach((name, each) -> {
+            addresses.put(name, new TaggedAddress(each.text("Address"), each.integer("Port")));
+            each.refuseOthers("a tagged address has Address and Port");
+        });
+        return addresses;
+    }
+
+    private static void refuseMesh(JsonFields json) {
+        if (!json.text("Kind").equalsIgnoreCase("typical")) {
+            refuse(json, "Kind", NO_MESH);
         }
-        if (!ttl.isZero()) {
-            return CheckDefinition.ttl(ttl);
+        refuse(json, "Proxy", NO_MESH);
+        JsonFields connect = json.object("Connect");
+        // An empty object is enough to request a sidecar.
+        if (connect.has("SidecarService")) {
+            throw connect.invalid("SidecarService", "is not supported: " + NO_MESH);
         }
-        String method = json.text("Method");
-        CheckDefinition check = !json.texts("Args").isEmpty()
-                ? CheckDefinition.script(json.texts("Args"))
-                : !json.text("GRPC").isEmpty()
-                        ? CheckDefinition.grpc(json.text("GRPC")).withTls(json.flag("GRPCUseTLS"))
-                        : url.isEmpty()
-                                ? CheckDefinition.tcp(address).withTls(json.flag("TCPUseTLS"))
-                                : CheckDefinition.http(url)
-                                        .withMethod(method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT))
-                                        .withHeaders(json.textsMap("Header"))
-                                        .withBody(json.text("Body"))
-                                        .withFollowRedirects(!json.flag("DisableRedirects"));
-        int warning = json.integer("FailuresBeforeWarning");
-        int critical = Math.max(1, json.integer("FailuresBeforeCritical"));
-        check = check.withSkipVerify(json.flag("TLSSkipVerify"))
-                .withTlsServerName(json.text("TLSServerName"))
-                .withSuccessesBeforePassing(Math.max(1, json.integer("SuccessBeforePassing")))
-                .withFailuresBeforeCritical(critical)
-                .withFailuresBeforeWarning(warning == 0 ? critical : warning);
-        Duration timeout = json.duration("Timeout");
-        return (timeout.isZero() ? check : check.withTimeout(timeout)).withInterval(json.duration("Interval"));
+        connect.refuseOthers(NO_MESH);
+    }
+
+    static void requireDefaultNamespace(JsonFields json) {
+        for (String name : List.of("Namespace", "Partition")) {
+            if (!json.text(name).equalsIgnoreCase("default")) {
+                refuse(json, name, "Rumor has only the namespace and the partition 'default'");
+            }
+        }
+    }
+
+    static void refuse(JsonFields json, String name, String reason) {
+        if (json.isSet(name)) {
+            throw json.invalid(name, "is not supported: " + reason);
+        }
     }
 }

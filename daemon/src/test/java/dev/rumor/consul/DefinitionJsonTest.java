@@ -32,6 +32,7 @@ class DefinitionJsonTest {
                         .withMeta(Map.of("a_B", "1", "ab", "2"))
                         .withCheck(CheckDefinition.http("https://localhost/up")
                                 .withId("up")
+                                .withFollowRedirects(true)
                                 .withInterval(Duration.ofSeconds(2))
                                 .withTimeout(Duration.ofMillis(1500))
                                 .withSkipVerify(true)
@@ -41,16 +42,40 @@ class DefinitionJsonTest {
                         .withCheck(CheckDefinition.tcp("localhost:80").withDeregisterAfter(Duration.ofMinutes(90))));
     }
 
+    @Test
+    void theSpellingsAndDefaultsOfConsulAreAccepted() {
+        ServiceDefinition service = read("""
+            {'Name':'web','Kind':'typical','Namespace':'default','Partition':'default','Locality':{'Zone':'a'},
+             'Checks':[{'TTL':'1s','FailuresBeforeCritical':3,'TLSServerName':'a','H2PingUseTLS':true},
+              {'HTTP':'http://localhost/?q=a|b c','Interval':10,'disable_redirects':true},
+              {'ScriptArgs':['a','b'],'Shell':'/bin/bash','Interval':'10s'}, {'script':'a b','Interval':'10s'}]}""");
+
+        assertThat(service.checks())
+                .containsExactly(
+                        CheckDefinition.ttl(Duration.ofSeconds(1)),
+                        CheckDefinition.http("http://localhost/?q=a%7Cb%20c").withInterval(Duration.ofSeconds(1)),
+                        CheckDefinition.script(List.of("a", "b")),
+                        CheckDefinition.script(List.of("/bin/sh", "-c", "a b")));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         'Kind':'connect-proxy' | 'Kind' is not supported
         'Connect':{'sidecar_service':{}} | no service mesh
-        'Check':{'Args':['true'],'Interval':'1s'} | runs no scripts
-        'Check':{'GRPC':'localhost:1'} | 'GRPC' is not supported
+        'Connect':{'Native':true} | no service mesh
+        'Namespace':'team' | only the namespace
+        'socket_path':'/run/web' | 'SocketPath' is not supported
+        'Ports':[{'Name':'http','Port':80}] | 'Ports' is not supported
+        'TaggedAddresses':{'wan':{'Host':'a'}} | 'Host' is not supported
+        'Check':{'Args':['true'],'docker_container_id':'a'} | docker exec
+        'Check':{'udp':'localhost:1'} | 'UDP' is not supported
+        'Check':{'h2ping':'localhost:1'} | 'H2PING' is not supported
+        'Check':{'alias_service':'db'} | 'AliasService' is not supported
         'Check':{'TCP':'localhost:1'} | the interval
         'Check':{'TCP':'localhost:1','TTL':'1s'} | exactly one
-        'Check':{'TTL':'1s','FailuresBeforeCritical':2} | 'FailuresBeforeCritical' must be 0 or 1
-        'Check':{'TTL':'1s','TLSServerName':'a'} | 'TLSServerName' is not supported
+        'Check':{'TCP':':1','Interval':'1s','FailuresBeforeWarning':2} | must not exceed
+        'Check':{'TCP':':1','Interval':'1s','SuccessBeforePassing':-1} | between 1 and 65535
+        'Check':{'TTL':'1s','Retries':2} | 'Retries' is not supported
         'Check':{'TTL':'10'} | a duration
         'Port':4294967376 | 32 bits
         'Tags':[1] | an array of strings

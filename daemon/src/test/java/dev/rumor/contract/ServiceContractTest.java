@@ -16,6 +16,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceWatch;
+import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.cli.ClientCommands;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
@@ -59,6 +60,17 @@ class ServiceContractTest {
 
     private static final CheckDefinition TTL = CheckDefinition.ttl(Duration.ofDays(1));
 
+    private static final CheckDefinition HTTP = CheckDefinition.http("http://127.0.0.1:1/");
+    private static final CheckDefinition GRPC = CheckDefinition.grpc("127.0.0.1:1/shop.Cart")
+            .withTls(true)
+            .withTlsServerName("shop")
+            .withSkipVerify(true)
+            .withSuccessesBeforePassing(2)
+            .withFailuresBeforeCritical(4)
+            .withFailuresBeforeWarning(3);
+    private static final Map<String, TaggedAddress> ADDRESSES = Map.of(
+            "grpc", new TaggedAddress("grpc://10.0.0.5:9000?a=b", 9000), "wan", new TaggedAddress("fd00::1", 81));
+
     @TempDir
     private static Path directory;
 
@@ -76,6 +88,7 @@ class ServiceContractTest {
                 "app token " + token.id() + "\napp register app* register Exact.db discover exact.db discover app*";
         Map<String, String> settings = new HashMap<>(
                 Map.of("name", "n1", "listen", "127.0.0.1:0", "http", "127.0.0.1:0", "ephemeral", "true"));
+        settings.put("check-scripts", "true");
         settings.put("tag", "zone=a");
         settings.put("secret-file", secret.toString());
         settings.put(
@@ -124,6 +137,62 @@ class ServiceContractTest {
         assertThat(services.deregister(name)).isTrue();
         assertThat(services.deregister(name)).isFalse();
         assertThat(services.instances(name)).isEqualTo("[]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void allOptionsAreStored(Kind kind) {
+        String name = "app-options-" + kind;
+        // go-micro has such a tag for each method.
+        List<String> tags = IntStream.range(0, 150)
+                .mapToObj(k -> "e-" + k + "7a".repeat(400))
+                .toList();
+        ServiceDefinition service =
+                ServiceDefinition.of(name, 80).withTags(tags).withTaggedAddresses(ADDRESSES);
+        List<CheckDefinition> checks = List.of(
+                GRPC,
+                HTTP,
+                HTTP.withFollowRedirects(true),
+                CheckDefinition.tcp(":1").withTls(true));
+
+        open(kind).register(service.withChecks(checks));
+
+        assertThat(storedChecks(name)).isEqualTo(checks);
+        assertThat(client.instances(name)).map(ServiceInstance::definition).containsExactly(service);
+        assertThat(open(kind).instances(name)).contains("\"wan\":{\"address\":\"fd00::1\",\"port\":81}");
+    }
+
+    @Test
+    void theCommandHasAllOptions() {
+        run(
+                0,
+                "service add app-grpc --port 80 --check-grpc 127.0.0.1:1/shop.Cart --check-tls --check-skip-verify"
+                        + " --check-server-name shop --failures-before-warning 3 --failures-before-critical 4"
+                        + " --success-before-passing 2 --tagged-address wan=[fd00::1]:81"
+                        + " --tagged-address grpc=grpc://10.0.0.5:9000?a=b");
+        run(0, "service add app-moved --port 80 --check-http http://127.0.0.1:1/ --follow-redirects");
+
+        assertThat(storedChecks("app-grpc")).containsExactly(GRPC);
+        assertThat(storedChecks("app-moved")).containsExactly(HTTP.withFollowRedirects(true));
+        assertThat(rumor.instances("app-grpc").getFirst().definition().taggedAddresses())
+                .isEqualTo(ADDRESSES);
+    }
+
+    /// Without the names that the node adds.
+    private static List<CheckDefinition> storedChecks(String id) {
+        return rumor.host().api().openEmbedded().services().local().join().services().stream()
+                .filter(service -> service.id().equals(id))
+                .flatMap(service -> service.checks().stream())
+                .map(check -> check.withId("").withName("").withServiceId(""))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noRequestRegistersAScript(Kind kind) {
+        assertFails(
+                ErrorCode.INVALID, () -> open(kind).register("app-script", CheckDefinition.script(List.of("true"))));
+        assertThat(rumor.instances("app-script")).isEmpty();
     }
 
     private static void assertStatus(ServiceFrontEnd services, String name, CheckStatus status) {

@@ -14,7 +14,11 @@ import java.util.stream.Collectors;
 /// The requests about services that all front ends have. Lists are JSON, and an exception has the field `code`.
 interface ServiceFrontEnd {
 
-    void register(String name, CheckDefinition check);
+    void register(ServiceDefinition service);
+
+    default void register(String name, CheckDefinition check) {
+        register(ServiceDefinition.of(name, 80).withCheck(check));
+    }
 
     boolean deregister(String id);
 
@@ -26,8 +30,8 @@ interface ServiceFrontEnd {
 
     record Client(RumorClient client) implements ServiceFrontEnd {
         @Override
-        public void register(String name, CheckDefinition check) {
-            client.register(ServiceDefinition.of(name, 80).withCheck(check));
+        public void register(ServiceDefinition service) {
+            client.register(service);
         }
 
         @Override
@@ -58,12 +62,39 @@ interface ServiceFrontEnd {
         }
 
         @Override
-        public void register(String name, CheckDefinition check) {
-            JsonObject fields = check.kind() == CheckDefinition.Kind.TTL
-                    ? new JsonObject().put("ttl", check.ttl().toSeconds() + "s")
-                    : new JsonObject().put(check.kind().label(), check.target()).put("interval", "10s");
-            JsonObject service = new JsonObject().put("name", name).put("port", 80);
-            send("POST", "instances", service.put("check", fields).toString());
+        public void register(ServiceDefinition service) {
+            JsonObject addresses = new JsonObject();
+            service.taggedAddresses()
+                    .forEach((name, each) -> addresses.put(
+                            name,
+                            new JsonObject().put("address", each.address()).put("port", each.port())));
+            JsonObject json = new JsonObject()
+                    .put("name", service.name())
+                    .put("port", service.port())
+                    .put("tags", service.tags())
+                    .put("tagged_addresses", addresses)
+                    .put("checks", service.checks().stream().map(Http::json).toList());
+            send("POST", "instances", json.toString());
+        }
+
+        private static JsonObject json(CheckDefinition check) {
+            JsonObject json = new JsonObject().put("id", check.id()).put("name", check.name());
+            String kind = check.kind().label();
+            switch (check.kind()) {
+                case TTL -> json.put(kind, check.ttl().toSeconds() + "s");
+                case SCRIPT -> json.put("args", check.args());
+                case HTTP -> json.put(kind, check.target());
+                case TCP, GRPC -> json.put(kind, check.target()).put(kind + "_use_tls", check.usesTls());
+            }
+            if (check.followsRedirects()) {
+                json.put("follow_redirects", true);
+            }
+            return json.put("interval", "10s")
+                    .put("tls_server_name", check.tlsServerName())
+                    .put("tls_skip_verify", check.skipVerify())
+                    .put("success_before_passing", check.successesBeforePassing())
+                    .put("failures_before_warning", check.failuresBeforeWarning())
+                    .put("failures_before_critical", check.failuresBeforeCritical());
         }
 
         @Override
@@ -97,8 +128,8 @@ interface ServiceFrontEnd {
 
     record Embedded(Rumor rumor) implements ServiceFrontEnd {
         @Override
-        public void register(String name, CheckDefinition check) {
-            JavaFrontEnds.call(rumor.register(ServiceDefinition.of(name, 80).withCheck(check))::join);
+        public void register(ServiceDefinition service) {
+            JavaFrontEnds.call(rumor.register(service)::join);
         }
 
         @Override

@@ -3,21 +3,18 @@ package dev.rumor.client.cli;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
-import dev.rumor.client.text.Quantity;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 
 @NullMarked
@@ -35,14 +32,14 @@ final class ServiceAddCommand extends ServiceCommand {
 
     private final OptionSpec tags = CommandBuilder.repeatable("--tag", "TAG", "A tag of the instance.");
     private final OptionSpec meta = CommandBuilder.repeatable("--meta", "NAME=VALUE", "Metadata of the instance.");
-    private final List<CheckDefinition> checks = new ArrayList<>();
+    private final OptionSpec addresses = CommandBuilder.repeatable(
+            "--tagged-address", "NAME=ADDRESS", "A further address of the instance: HOST[:PORT] or a URL.");
+    private final CheckOptions check = new CheckOptions();
     private String name = "";
     private String id = "";
     private String address = "";
     private int port = -1;
     private int weight = 1;
-    private @Nullable Duration interval;
-    private @Nullable Duration timeout;
 
     ServiceAddCommand(Stdio stdio) {
         super(stdio);
@@ -50,7 +47,7 @@ final class ServiceAddCommand extends ServiceCommand {
 
     @Override
     CommandBuilder define() {
-        return new CommandBuilder("add", this, DESCRIPTION)
+        CommandBuilder command = new CommandBuilder("add", this, DESCRIPTION)
                 .parameter(
                         positional(0, "NAME", true, "The name of the service."),
                         ServiceLimits::serviceName,
@@ -67,35 +64,17 @@ final class ServiceAddCommand extends ServiceCommand {
                         named("--id", "ID", "Distinguishes the instances of one node. Default: NAME."),
                         text -> text,
                         text -> id = text)
+                .option(addresses)
                 .option(tags)
                 .option(meta)
                 .option(
                         named("--weight", "N", "The weight for load balancers. Default: 1."),
                         ServiceAddCommand::number,
-                        value -> weight = value)
-                .option(
-                        named("--check-http", "URL", "Passing if a GET of this URL has a status of 2xx."),
-                        CheckDefinition::http,
-                        check -> checks.add(check))
-                .option(
-                        named("--check-tcp", "HOST:PORT", "Passing if this address accepts a connection."),
-                        CheckDefinition::tcp,
-                        check -> checks.add(check))
-                .option(
-                        named("--check-ttl", "DURATION", "Critical after this time without 'rumor service report'."),
-                        text -> CheckDefinition.ttl(Quantity.parseTtl(text)),
-                        check -> checks.add(check))
-                .option(
-                        named("--interval", "DURATION", "The time between HTTP or TCP checks. Default: 10s."),
-                        Quantity::parseTtl,
-                        time -> interval = time)
-                .option(
-                        named("--check-timeout", "DURATION", "The time limit of an HTTP or TCP check. Default: 10s."),
-                        Quantity::parseTimeout,
-                        time -> timeout = time);
+                        value -> weight = value);
+        return check.addTo(command);
     }
 
-    private static Integer number(String text) {
+    static Integer number(String text) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new IllegalArgumentException("must be a whole number up to 65535, not '" + text + "'");
         }
@@ -112,40 +91,51 @@ final class ServiceAddCommand extends ServiceCommand {
     }
 
     private ServiceDefinition definition() {
-        boolean connects = checks.stream().anyMatch(check -> check.kind() != CheckDefinition.Kind.TTL);
         if (port < 0) {
             throw usageError("add needs --port; use --port 0 for a service without a port");
-        } else if (checks.size() > 1) {
-            throw usageError("use only one of --check-http, --check-tcp and --check-ttl, or use a service file");
-        } else if (!connects && (interval != null || timeout != null)) {
-            throw usageError("--interval and --check-timeout need --check-http or --check-tcp");
         }
         try {
             return ServiceDefinition.of(name, port)
                     .withId(id)
                     .withAddress(address)
                     .withTags(CommandBuilder.values(tags))
-                    .withMeta(metadata())
+                    .withTaggedAddresses(taggedAddresses())
+                    .withMeta(pairs(meta))
                     .withWeight(weight)
-                    .withChecks(checks.stream().map(this::withTimes).toList());
+                    .withChecks(check.definitions());
         } catch (IllegalArgumentException invalid) {
             throw usageError(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private CheckDefinition withTimes(CheckDefinition check) {
-        return check.withInterval(interval == null ? check.interval() : interval)
-                .withTimeout(timeout == null ? check.timeout() : timeout);
+    private Map<String, TaggedAddress> taggedAddresses() {
+        Map<String, TaggedAddress> parsed = new TreeMap<>();
+        pairs(addresses).forEach((tag, text) -> parsed.put(tag, taggedAddress(text)));
+        return parsed;
     }
 
-    private Map<String, String> metadata() {
+    /// A URL remains whole, because its readers expect the port in both places.
+    private static TaggedAddress taggedAddress(String text) {
+        Matcher parts = Pattern.compile("(?<scheme>.+?://)?(?<host>\\[.+]|[^:/]+)(:(?<port>\\d{1,9}))?(?<path>[/?].*)?")
+                .matcher(text);
+        if (!parts.matches() || parts.group("scheme") == null && parts.group("path") != null) {
+            throw new IllegalArgumentException(
+                    "--tagged-address needs HOST[:PORT] or a URL, with an IPv6 address in brackets, not '" + text
+                            + "'");
+        }
+        String host = parts.group("scheme") == null ? parts.group("host").replaceAll("[\\[\\]]", "") : text;
+        return new TaggedAddress(host, parts.group("port") == null ? 0 : number(parts.group("port")));
+    }
+
+    private Map<String, String> pairs(OptionSpec option) {
         Map<String, String> pairs = new TreeMap<>();
-        for (String each : CommandBuilder.values(meta)) {
+        for (String each : CommandBuilder.values(option)) {
             String[] parts = each.split("=", 2);
             if (parts.length < 2) {
-                throw usageError("--meta must have the form NAME=VALUE, not '" + each + "'");
+                throw usageError(
+                        option.longestName() + " must have the form " + option.paramLabel() + ", not '" + each + "'");
             } else if (pairs.put(parts[0], parts[1]) != null) {
-                throw usageError("--meta " + parts[0] + " is given more than once");
+                throw usageError(option.longestName() + " " + parts[0] + " is given more than once");
             }
         }
         return pairs;

@@ -25,9 +25,11 @@ final class ServiceListCommand extends ServiceCommand {
         "List the instances of all members.",
         "",
         "With --json, prints an array of objects with the keys name, id, member, address, port, status, "
-                + "tags, meta, weight, member_tags, member_absent and checks.",
+                + "tags, meta, weight, member_tags, member_absent, external, checks and, if any, tagged_addresses.",
         ""
     };
+
+    private static final int MAX_TAGS_WIDTH = 2048;
 
     private final OptionSpec tags = CommandBuilder.repeatable("--tag", "TAG", "Only instances with this tag.");
     private String name = "";
@@ -66,13 +68,20 @@ final class ServiceListCommand extends ServiceCommand {
             table.row(
                     each.name(),
                     each.id(),
-                    each.member().name(),
+                    each.member().name() + (each.member().isExternal() ? " (external)" : ""),
                     InstanceLine.endpoint(each),
                     each.status().label(),
-                    String.join(",", each.definition().tags()),
+                    tagsOf(each),
                     problems(each));
         }
         table.print(stdio.out());
+    }
+
+    /// One instance with large tags would widen every row.
+    private static String tagsOf(ServiceInstance instance) {
+        List<String> all = instance.definition().tags();
+        String text = String.join(",", all);
+        return text.length() <= MAX_TAGS_WIDTH ? text : "(" + all.size() + ", see --json)";
     }
 
     private static String problems(ServiceInstance instance) {
@@ -81,14 +90,14 @@ final class ServiceListCommand extends ServiceCommand {
         }
         return Stream.concat(instance.checks().stream(), instance.member().checks().stream())
                 .filter(check -> check.status() != CheckStatus.PASSING)
-                .map(ServiceListCommand::problem)
+                .map(check -> problem(check, instance.member().isExternal() ? "node" : "member"))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String problem(CheckState check) {
+    private static String problem(CheckState check, String host) {
         String subject = check.isMaintenance() ? "maintenance" : check.kind() + " check";
         String detail = check.isMaintenance() ? check.notes() : check.output();
-        String owner = check.serviceId().isEmpty() ? " of the member" : "";
+        String owner = check.serviceId().isEmpty() ? " of the " + host : "";
         return subject + owner + (detail.isEmpty() ? "" : ": " + detail);
     }
 }

@@ -35,6 +35,7 @@ public final class ServiceJson {
                 .put("weight", instance.definition().weight())
                 .put("member_tags", pairs(instance.member().tags()))
                 .put("member_absent", instance.member().isAbsent())
+                .put("external", instance.member().isExternal())
                 .put("checks", checks);
         Map<String, TaggedAddress> addresses = instance.definition().taggedAddresses();
         return addresses.isEmpty() ? json : json.put("tagged_addresses", addresses(addresses));

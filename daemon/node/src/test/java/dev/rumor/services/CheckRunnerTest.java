@@ -82,13 +82,80 @@ class CheckRunnerTest {
     @CsvSource({"+-+-+, +-+-+", "+-+-+-+-++-+++-, +-+-+--------+-", "+-+-+-++++++++++-+, +-+-+---++++++++-+"})
     void onlyAFlappingCheckReturnsLate(String results, String statuses) {
         register(TCP);
+
+        assertThat(run(results)).isEqualTo(statuses);
+    }
+
+    /// Returns the status after each result: `+` is passing, `w` a warning, and `-` critical.
+    private String run(String results) {
+        List<CheckStatus> statuses = List.of(PASSING, CheckStatus.WARNING, CRITICAL);
         StringBuilder seen = new StringBuilder();
         for (char result : results.toCharArray()) {
             advance(1);
-            attempts.remove().accept(new Result(result == '+' ? PASSING : CRITICAL, ""));
-            seen.append(status() == PASSING ? '+' : '-');
+            attempts.remove().accept(new Result(statuses.get("+w-".indexOf(result)), ""));
+            seen.append("+w-".charAt(statuses.indexOf(status())));
         }
-        assertThat(seen).hasToString(statuses);
+        return seen.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 3, 3, +--+---+, ++++++-+",
+        "1, 2, 4, +-----+, ++ww--+",
+        "3, 1, 1, +-++-+++, +------+",
+        "2, 3, 3, -+w--w-, --wwwww",
+        "3, 1, 2, -+--, --w-",
+        "1, 2, 2, +--+--+--+--+, ++-++-++-++-+"
+    })
+    void thresholdsCountAsInConsul(int passing, int warning, int critical, String results, String statuses) {
+        register(TCP.withInitialStatus(PASSING)
+                .withSuccessesBeforePassing(passing)
+                .withFailuresBeforeCritical(critical)
+                .withFailuresBeforeWarning(warning));
+
+        assertThat(run(results)).isEqualTo(statuses);
+    }
+
+    @Test
+    void aToleratedFailureNeitherFailsNorPassesAGate() {
+        register(TCP.withFailuresBeforeCritical(3));
+        runner.results().complete();
+        long staged = System.nanoTime();
+
+        run("+-");
+        assertThat(runner.results().all(_ -> Stream.empty())).singleElement().matches(each -> !each.beganAfter(staged));
+        run("+");
+        assertThat(runner.results().all(_ -> Stream.empty())).singleElement().matches(each -> each.beganAfter(staged));
+        assertThat(runner.results().lastFailure("c")).isEmpty();
+    }
+
+    @Test
+    void aRebootNeedsOneSuccessAndARepeatedRegistrationKeepsTheCount() {
+        runner = startWith(HealthNotice.UNCHECKED);
+        CheckDefinition check = TCP.withSuccessesBeforePassing(5).withFailuresBeforeCritical(3);
+        register(check);
+        assertThat(run("+-")).isEqualTo("++");
+
+        register(check);
+        assertThat(run("--")).isEqualTo("+-");
+    }
+
+    @Test
+    void aStoredScriptWaitsForItsFileAndNeverRunsWithoutIt() {
+        List<List<String>> inFiles = new ArrayList<>();
+        List<Result> results = new ArrayList<>();
+        ScriptGuard guard = new ScriptGuard(this::attempt, inFiles::contains, this::schedule);
+        guard.start(CheckDefinition.script(List.of("kept")), results::add);
+        guard.start(CheckDefinition.script(List.of("removed")), results::add);
+        advance(1);
+        assertThat(attempts).isEmpty();
+        assertThat(results).isEmpty();
+
+        inFiles.add(List.of("kept"));
+        IntStream.range(0, ScriptGuard.WAIT_SECONDS).forEach(_ -> advance(1));
+
+        assertThat(attempts).hasSize(1);
+        assertThat(results).containsExactly(Result.critical(ScriptGuard.NOT_IN_FILES));
     }
 
     @Test

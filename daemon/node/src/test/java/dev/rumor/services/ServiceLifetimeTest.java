@@ -112,6 +112,24 @@ class ServiceLifetimeTest {
     }
 
     @Test
+    void onlyAFileDefinesAScriptAndItsEntryHidesTheArguments() throws IOException {
+        Rumor node = startOnDisk(Map.of("check-scripts", "true"));
+        CheckDefinition script =
+                CheckDefinition.script(List.of("echo", "password")).withId("c");
+        ServiceDefinition web = WEB.withChecks(List.of(script));
+        services(node, "admin").replaceFromFiles(List.of(web), List.of()).join();
+        awaitStatuses(node, "web", PASSING);
+
+        assertThatThrownBy(node.register(web)::join).hasMessageContaining("a request cannot register a script");
+        assertThatThrownBy(node.addCheck(script.withId("d"))::join).hasMessageContaining("--check-scripts");
+        assertThat(node.instances("web").toString()).doesNotContain("password");
+        assertThat(node.host().api().keys().map().listSystem(SystemKeys.OWNED))
+                .map(entry -> new String(entry.value(), StandardCharsets.ISO_8859_1))
+                .anyMatch(text -> text.contains("script"))
+                .noneMatch(text -> text.contains("password"));
+    }
+
+    @Test
     void theKeyOfRelease03DecryptsItsHealthCheck() throws Exception {
         Path sample = SampleData.unpack("format-3", directory);
         CheckCipher cipher = new CheckCipher(Optional.of(sample.resolve("n1")));

@@ -2139,6 +2139,7 @@ components:
         address: { description: "The default is the address of the member.", type: string }
         port: { type: integer, minimum: 0, maximum: 65535 }
         tags: { type: array, items: { type: string } }
+        tagged_addresses: { $ref: "#/components/schemas/TaggedAddresses" }
         meta: { $ref: "#/components/schemas/Pairs" }
         weights:
           type: object
@@ -2147,11 +2148,22 @@ components:
             warning: { $ref: "#/components/schemas/Count" }
         check: { $ref: "#/components/schemas/CheckDefinition" }
         checks: { type: array, items: { $ref: "#/components/schemas/CheckDefinition" } }
+    TaggedAddresses:
+      description: Further addresses by name. An instance without any lacks this field.
+      type: object
+      additionalProperties:
+        type: object
+        properties:
+          address: { description: "A host or a URL.", type: string }
+          port: { type: integer, minimum: 0, maximum: 65535 }
+        additionalProperties: false
     CheckDefinition:
+      description: Only a service file can define a script check.
       type: object
       oneOf:
         - required: [http, interval]
         - required: [tcp, interval]
+        - required: [grpc, interval]
         - required: [ttl]
       properties:
         id: { type: string }
@@ -2161,6 +2173,7 @@ components:
         status: { $ref: "#/components/schemas/CheckStatus" }
         http: { description: "A URL.", type: string }
         tcp: { description: "`HOST:PORT`", type: string }
+        grpc: { description: "`HOST:PORT` or `HOST:PORT/SERVICE`", type: string }
         ttl: { $ref: "#/components/schemas/Duration" }
         interval: { $ref: "#/components/schemas/Duration" }
         timeout: { $ref: "#/components/schemas/Duration" }
@@ -2168,12 +2181,19 @@ components:
         method: { type: string }
         header: { type: object, additionalProperties: { type: array, items: { type: string } } }
         body: { type: string }
+        follow_redirects: { type: boolean, default: false }
+        grpc_use_tls: { type: boolean }
+        tcp_use_tls: { type: boolean }
+        tls_server_name: { description: "The name in the certificate. The default is the checked host.", type: string }
         tls_skip_verify: { type: boolean }
+        success_before_passing: { type: integer, minimum: 0, maximum: 65535, default: 1 }
+        failures_before_warning: { description: "At most `failures_before_critical`, which is the default.", type: integer, minimum: 0 }
+        failures_before_critical: { type: integer, minimum: 0, maximum: 65535, default: 1 }
     Instances:
       type: array
       items:
         type: object
-        required: [name, id, member, address, port, status, tags, meta, weight, member_tags, member_absent, checks]
+        required: [name, id, member, address, port, status, tags, meta, weight, member_tags, member_absent, external, checks]
         properties:
           name: { type: string }
           id: { type: string }
@@ -2186,6 +2206,8 @@ components:
           weight: { $ref: "#/components/schemas/Count" }
           member_tags: { $ref: "#/components/schemas/Pairs" }
           member_absent: { type: boolean }
+          external: { description: "Whether `member` names an external node.", type: boolean }
+          tagged_addresses: { $ref: "#/components/schemas/TaggedAddresses" }
           checks: { $ref: "#/components/schemas/Checks" }
         additionalProperties: false
     Checks:
@@ -2196,7 +2218,7 @@ components:
         properties:
           id: { type: string }
           name: { type: string }
-          kind: { enum: [http, tcp, ttl, maintenance] }
+          kind: { enum: [http, tcp, ttl, grpc, script, stated, maintenance] }
           status: { $ref: "#/components/schemas/CheckStatus" }
           notes: { type: string }
           output: { type: string }
