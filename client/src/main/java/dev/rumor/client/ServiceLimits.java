@@ -88,16 +88,28 @@ public final class ServiceLimits {
         return name;
     }
 
+    /// Uses plain loops, because each member validates all texts of each entry that it receives.
     static String text(String subject, String text, int max) {
-        atMost("characters in " + subject, text.length(), max);
-        require(
-                text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE),
-                subject + " must be valid Unicode");
+        if (text.length() > max) {
+            atMost("characters in " + subject, text.length(), max);
+        }
+        int index = 0;
+        while (index < text.length()) {
+            int each = text.codePointAt(index);
+            if (each >= Character.MIN_SURROGATE && each <= Character.MAX_SURROGATE) {
+                throw new IllegalArgumentException(subject + " must be valid Unicode");
+            }
+            index += Character.charCount(each);
+        }
         return text;
     }
 
     static String line(String subject, String text, int max) {
-        require(text.chars().noneMatch(Character::isISOControl), subject + " must not contain control characters");
+        for (int k = 0; k < text.length(); k++) {
+            if (Character.isISOControl(text.charAt(k))) {
+                throw new IllegalArgumentException(subject + " must not contain control characters");
+            }
+        }
         return text(subject, text, max);
     }
 
