@@ -243,7 +243,8 @@ final class CheckRunner {
                         thresholds
                                 .count(result.status())
                                 .ifPresentOrElse(
-                                        status -> set(new Result(status, result.output()), began), this::keepStatus);
+                                        status -> set(new Result(status, result.output(), result.detail()), began),
+                                        this::keepStatus);
                     }
                 });
             }
