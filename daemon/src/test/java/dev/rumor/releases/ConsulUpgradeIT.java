@@ -1,0 +1,57 @@
+package dev.rumor.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.client.Address;
+import dev.rumor.consul.StrictWatcher;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Clients of the Consul API keep running while their daemon is upgraded.
+@Tag(Release.NEEDS_EARLIER)
+class ConsulUpgradeIT {
+
+    @Test
+    void watchersWithIndexesOfTheOldReleaseMissNoChange(@TempDir Path directory) {
+        Address consul = new Address("127.0.0.1", DaemonProcess.freePorts(1).getFirst());
+        try (Host host = new Host(directory, "n1", "--data-dir=data", "--consul-http=" + consul)) {
+            host.start(Release.of("0.3")).awaitReady();
+            set(host, "changed/k", "old");
+            set(host, "same/k", "old");
+            Map<String, StrictWatcher> watchers = new HashMap<>();
+            Stream.of("changed/", "same/", "empty/").forEach(each -> watchers.put(each, new StrictWatcher(each)));
+            watchers.values().forEach(each -> each.poll(consul, "1ms"));
+            long unchanged = watchers.get("same/").index();
+            set(host, "changed/k", "missed");
+            host.daemon().close();
+
+            host.start(Release.CURRENT).awaitReady();
+            watchers.get("changed/").follow(consul, Map.of("k", "missed"));
+            watchers.get("same/").poll(consul, "1ms");
+            assertThat(watchers.get("same/").index()).isEqualTo(unchanged);
+            for (String value : List.of("1", "2", "1", "old")) {
+                watchers.forEach((prefix, watcher) -> {
+                    set(host, prefix + "k", value);
+                    watcher.follow(consul, Map.of("k", value));
+                });
+            }
+            StrictWatcher fresh = new StrictWatcher("same/");
+            fresh.follow(consul, Map.of("k", "old"));
+            assertThat(fresh.index()).isLessThan(Integer.MAX_VALUE);
+        }
+    }
+
+    private static void set(Host host, String key, String value) {
+        assertThat(host.send("PUT", "/v1/keys/" + key, value, BodyHandlers.ofString())
+                        .statusCode())
+                .isBetween(200, 204);
+    }
+}
