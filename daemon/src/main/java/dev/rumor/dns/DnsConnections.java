@@ -58,16 +58,23 @@ final class DnsConnections extends ChannelInitializer<Channel> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf query) {
             ByteBuf response = Unpooled.buffer();
-            if (open.contains(context.channel()) && responder.respond(query, true, response)) {
+            if (open.contains(context.channel())
+                    && responder.respond(query, true, response, () -> late -> send(context, late))) {
                 open.addLast(context.channel());
-                context.writeAndFlush(response);
-                if (!context.channel().isWritable()) {
-                    // Further queries wait until the client reads.
-                    context.channel().config().setAutoRead(false);
+                if (response.isReadable()) {
+                    send(context, response);
                 }
             } else {
                 response.release();
                 context.close();
+            }
+        }
+
+        private void send(ChannelHandlerContext context, ByteBuf response) {
+            context.writeAndFlush(response);
+            if (!context.channel().isWritable()) {
+                // Further queries wait until the client reads.
+                context.channel().config().setAutoRead(false);
             }
         }
 

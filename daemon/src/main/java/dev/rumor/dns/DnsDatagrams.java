@@ -5,6 +5,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /// Answers queries over UDP.
@@ -28,10 +30,15 @@ final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramPacket> {
         }
         if (!context.channel().isWritable()) {
             responder.counters().overloads.incrementAndGet();
-        } else if (responder.respond(query.content(), false, response.clear())) {
+        } else if (responder.respond(query.content(), false, response.clear(), () -> sender(context, query.sender()))
+                && response.isReadable()) {
             ByteBuf copy = context.alloc().ioBuffer(response.readableBytes()).writeBytes(response);
             context.write(new DatagramPacket(copy, query.sender()));
         }
+    }
+
+    private static Consumer<ByteBuf> sender(ChannelHandlerContext context, InetSocketAddress client) {
+        return late -> context.writeAndFlush(new DatagramPacket(late, client));
     }
 
     @Override

@@ -41,7 +41,7 @@ final class DnsResponseWriter {
     /// A name, and its position in the response. The text is needed only if no pointer can reach the position.
     private record Owner(String name, int position) {}
 
-    private record Glue(Owner owner, ZoneRecord address) {}
+    private record Glue(Owner owner, List<ZoneRecord> addresses) {}
 
     private final DnsRequest request;
     private final boolean isTcp;
@@ -77,7 +77,9 @@ final class DnsResponseWriter {
             add(AUTHORITIES, new Owner(answer.domain(), Integer.MAX_VALUE), ZoneRecord.soa(answer.domain()));
         }
         // Missing addresses are no truncation, because the client can ask for them (RFC 2181, section 9).
-        glue.values().forEach(each -> add(ADDITIONALS, each.owner(), each.address()));
+        for (Glue each : glue.values()) {
+            each.addresses().forEach(address -> add(ADDITIONALS, each.owner(), address));
+        }
         DnsRequest.Edns edns = request.edns();
         if (edns != null) {
             out.writeByte(0).writeShort(DnsRecordType.OPT.intValue()).writeShort(DnsRequest.MAX_BYTES);
@@ -107,9 +109,8 @@ final class DnsResponseWriter {
             if (!add(ANSWERS, owner, next)) {
                 return false;
             }
-            ZoneRecord address = next.glue();
-            if (address != null) {
-                glue.putIfAbsent(next.target(), new Glue(targetOf(next), address));
+            if (!next.glue().isEmpty()) {
+                glue.putIfAbsent(next.target(), new Glue(targetOf(next), next.glue()));
             }
         }
         return true;

@@ -10,8 +10,8 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Serves the catalogue of a node over UDP and TCP, on one port and with one thread.
@@ -37,19 +38,24 @@ public final class DnsServer implements AutoCloseable {
 
     public static final int MAX_CONNECTIONS = 256;
 
+    /// One more byte reveals a query that is too long.
+    static final int DATAGRAM_BYTES = DnsRequest.MAX_BYTES + 1;
+
+    static final int DATAGRAMS_PER_READ = 16;
+    static final int SOCKET_BUFFER_BYTES = 1 << 20;
+
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final int BIND_ATTEMPTS = 20;
-    private static final int DATAGRAMS_PER_READ = 16;
-    private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
     /// DNS has no credentials, so all its clients are this one.
     private record Anyone(Rights rights, boolean isOnThisHost, String address) implements Principal {}
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+    private final IoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(
             1,
             new DefaultThreadFactory("rumor-dns", true),
             EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     private final DnsCounters counters = new DnsCounters();
+    private final HostAddresses hosts;
     private final Address address;
     private volatile Supplier<Optional<Catalog>> catalog = Optional::empty;
 
@@ -59,11 +65,22 @@ public final class DnsServer implements AutoCloseable {
     /// @throws IOException with a message for the user if the port cannot be bound
     public DnsServer(Address requested, String datacenter, Optional<String> preferredZone, Logger log)
             throws IOException {
+        this(
+                requested,
+                datacenter,
+                preferredZone,
+                new HostAddresses(SystemResolver::resolve, HostAddresses.Patience.DEFAULT, System::nanoTime, log),
+                log);
+    }
+
+    DnsServer(Address requested, String datacenter, Optional<String> preferredZone, HostAddresses hosts, Logger log)
+            throws IOException {
+        this.hosts = hosts;
         try {
             Zone names = new Zone(
                     datacenter,
                     each -> preferredZone.filter(each.member().zone()::equals).isPresent());
-            DnsResponder responder = new DnsResponder(names, () -> catalog.get(), counters);
+            DnsResponder responder = new DnsResponder(names, hosts, () -> catalog.get(), loop, counters);
             InetSocketAddress bound = bind(requested, responder, log);
             this.address = new Address(requested.host(), bound.getPort());
             if (!bound.getAddress().isLoopbackAddress()) {
@@ -92,32 +109,47 @@ public final class DnsServer implements AutoCloseable {
                 throw Sockets.listenFailure(requested, tcp.cause());
             }
             InetSocketAddress bound = (InetSocketAddress) tcp.channel().localAddress();
-            ChannelFuture udp =
-                    udp(new DnsDatagrams(responder, log)).bind(bound).awaitUninterruptibly();
-            if (udp.isSuccess()) {
+            Throwable failure = bindUdp(bound, responder, log);
+            if (failure == null) {
                 return bound;
             }
             tcp.channel().close().awaitUninterruptibly();
             if (requested.port() != 0 || attempt == BIND_ATTEMPTS) {
-                throw Sockets.listenFailure(requested, udp.cause());
+                throw Sockets.listenFailure(requested, failure);
             }
         }
     }
 
+    /// Returns the cause of a failure.
+    private @Nullable Throwable bindUdp(InetSocketAddress local, DnsResponder responder, Logger log) {
+        if (!EPOLL || !local.getAddress().isAnyLocalAddress()) {
+            return udp(new DnsDatagrams(responder, log))
+                    .bind(local)
+                    .awaitUninterruptibly()
+                    .cause();
+        }
+        try {
+            new WildcardDatagrams(responder, log).bind(local, loop.next());
+            return null;
+        } catch (IOException failed) {
+            return failed;
+        }
+    }
+
     private Bootstrap udp(DnsDatagrams handler) {
-        // One more byte reveals a query that is too long.
-        int datagram = DnsRequest.MAX_BYTES + 1;
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .handler(handler)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
                 .option(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(datagram * DATAGRAMS_PER_READ));
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(DATAGRAM_BYTES * DATAGRAMS_PER_READ));
         // Epoll then receives several datagrams with one system call.
         return EPOLL
                 ? bootstrap
                         .channel(EpollDatagramChannel.class)
-                        .option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, datagram)
+                        .option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, DATAGRAM_BYTES)
                 : bootstrap.channel(NioDatagramChannel.class);
     }
 
@@ -149,5 +181,6 @@ public final class DnsServer implements AutoCloseable {
     @Override
     public void close() {
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        hosts.close();
     }
 }

@@ -2,7 +2,6 @@ package dev.rumor.dns;
 
 import dev.rumor.api.Catalog;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -35,7 +34,7 @@ final class ReverseZone {
                 .flatMap(each -> ZoneRecord.pointer(DnsRecordType.PTR, each + suffix).stream())
                 .toList();
         return records.isEmpty()
-                ? ZoneAnswer.error(DnsResponseCode.SERVFAIL)
+                ? ZoneAnswer.UNKNOWN
                 : ZoneAnswer.of(records.getFirst().matches(type) ? records : List.of(), "");
     }
 
@@ -58,7 +57,7 @@ final class ReverseZone {
         if (revision != catalog.revision()) {
             members.clear();
             services.clear();
-            catalog.members().forEach(each -> add(members, each.address(), each.name() + ".node"));
+            catalog.nodes().forEach(each -> add(members, each.address(), each.name() + ".node"));
             for (Catalog.Service service : catalog.services()) {
                 String name = service.name() + ".service";
                 service.instances().forEach(each -> add(services, each.address(), name));

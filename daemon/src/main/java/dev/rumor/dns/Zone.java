@@ -6,13 +6,10 @@ import dev.rumor.api.ServiceNames.Reading;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceInstance;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,13 +20,26 @@ final class Zone {
     private static final Set<String> DOMAINS = Set.of("rumor", "consul");
     private static final Set<String> KINDS = Set.of("service", "node", "addr");
     private static final Pattern HEX_ADDRESS = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
-    private static final int MAX_ALIASES = 3;
 
-    private record Lookup(Catalog catalog, DnsRecordType type, String domain) {
+    private record Lookup(HostExpansion hosts, DnsRecordType type, String domain) {
+
+        Catalog catalog() {
+            return hosts.catalog();
+        }
 
         ZoneAnswer matching(Stream<ZoneRecord> records) {
-            return ZoneAnswer.of(
-                    records.filter(each -> each.isAlias() || each.matches(type)).toList(), domain);
+            return hosts.expand(
+                    records.filter(each -> each.isAlias() || each.matches(type)).toList(), type, domain);
+        }
+
+        /// A preference never makes an answer empty, so it applies to each tag and each type separately.
+        ZoneAnswer instances(ServiceRecords records, String tag) {
+            ZoneAnswer preferred = hosts.expand(records.select(tag, type, domain, true), type, domain);
+            if (!preferred.records().isEmpty() && !preferred.isAlias()) {
+                return preferred;
+            }
+            ZoneAnswer all = hosts.expand(records.select(tag, type, domain, false), type, domain);
+            return all.isAlias() && preferred.isAlias() ? preferred : all;
         }
     }
 
@@ -46,31 +56,20 @@ final class Zone {
     }
 
     /// @param name in lower case, with the final dot
-    ZoneAnswer lookUp(Catalog catalog, String name, DnsRecordType type) {
-        return name.endsWith(".arpa.")
-                ? reverse.lookUp(catalog, name, type)
-                : follow(catalog, withoutLastLabel(name), type, 0);
+    ZoneAnswer lookUp(HostExpansion hosts, String name, DnsRecordType type) {
+        if (name.endsWith(".in-addr.arpa.") || name.endsWith(".ip6.arpa.")) {
+            return reverse.lookUp(hosts.catalog(), name, type);
+        }
+        String host = withoutLastLabel(name);
+        String domain = lastLabel(host);
+        return DOMAINS.contains(domain)
+                ? inDomain(new Lookup(hosts, type, domain), withoutLastLabel(host))
+                : hosts.target(host, type);
     }
 
-    /// Chooses one alias, and follows it within the own domains.
-    private ZoneAnswer follow(Catalog catalog, String name, DnsRecordType type, int depth) {
-        String domain = lastLabel(name);
-        if (!DOMAINS.contains(domain) || depth > MAX_ALIASES) {
-            return ZoneAnswer.error(DnsResponseCode.SERVFAIL);
-        }
-        ZoneAnswer answer = inDomain(new Lookup(catalog, type, domain), withoutLastLabel(name));
-        List<ZoneRecord> records = answer.records();
-        if (records.isEmpty() || !records.getFirst().isAlias()) {
-            return answer;
-        }
-        ZoneRecord alias = records.get(ThreadLocalRandom.current().nextInt(records.size()));
-        String target = alias.target().toLowerCase(Locale.ROOT);
-        // A host can have the name "consul" or "rumor".
-        if (alias.matches(type) || DOMAINS.contains(target) || !DOMAINS.contains(lastLabel(target))) {
-            return ZoneAnswer.of(List.of(alias), domain);
-        }
-        ZoneAnswer followed = follow(catalog, target, type, depth + 1);
-        return followed.isAuthoritative() ? followed.after(alias) : followed;
+    /// Whether a host name is in the own domains. A host can also have the name "consul" or "rumor".
+    static boolean contains(String host) {
+        return !DOMAINS.contains(host) && DOMAINS.contains(lastLabel(host));
     }
 
     private ZoneAnswer inDomain(Lookup lookup, String name) {
@@ -96,7 +95,7 @@ final class Zone {
                         : ZoneAnswer.nothing(false, lookup.domain());
             default -> {
                 if (KINDS.contains(lastLabel(subject))) {
-                    yield ZoneAnswer.error(DnsResponseCode.SERVFAIL); // another datacenter
+                    yield ZoneAnswer.UNKNOWN; // another datacenter
                 }
                 // Consul also accepts _NAME._TAG without "service".
                 yield kind.startsWith("_") ? service(lookup, local) : ZoneAnswer.nothing(false, lookup.domain());
@@ -105,11 +104,11 @@ final class Zone {
     }
 
     private static ZoneAnswer node(Lookup lookup, String name) {
-        Optional<CatalogMember> member = lookup.catalog().member(name);
+        Optional<CatalogMember> member = lookup.catalog().node(name);
         if (member.isPresent()) {
             return lookup.matching(ZoneRecord.host(member.get().address()).stream());
         }
-        boolean hasChildren = lookup.catalog().members().stream().anyMatch(each -> isBelow(each.name(), name));
+        boolean hasChildren = lookup.catalog().nodes().stream().anyMatch(each -> isBelow(each.name(), name));
         return ZoneAnswer.nothing(hasChildren, lookup.domain());
     }
 
@@ -123,8 +122,7 @@ final class Zone {
         if (chosen.isPresent()) {
             ServiceRecords records = records(chosen.get());
             if (records.hasInstance(chosen.get().tag())) {
-                return ZoneAnswer.of(
-                        records.select(chosen.get().tag(), lookup.type(), lookup.domain()), lookup.domain());
+                return lookup.instances(records, chosen.get().tag());
             }
         }
         // _TAG is the parent of _NAME._TAG.

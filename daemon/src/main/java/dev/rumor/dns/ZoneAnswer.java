@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /// @param domain the domain whose SOA record accompanies a negative answer, or empty
 record ZoneAnswer(DnsResponseCode code, List<ZoneRecord> aliases, List<ZoneRecord> records, String domain) {
 
+    static final ZoneAnswer UNKNOWN = error(DnsResponseCode.SERVFAIL);
+
     static ZoneAnswer error(DnsResponseCode code) {
         return new ZoneAnswer(code, List.of(), List.of(), "");
     }
@@ -30,6 +32,11 @@ record ZoneAnswer(DnsResponseCode code, List<ZoneRecord> aliases, List<ZoneRecor
         List<ZoneRecord> chain =
                 Stream.concat(Stream.of(alias), aliases.stream()).toList();
         return new ZoneAnswer(code, chain, records, domain);
+    }
+
+    /// Whether the answer ends with a CNAME that the client must follow.
+    boolean isAlias() {
+        return !records.isEmpty() && records.getFirst().isAlias();
     }
 
     boolean isAuthoritative() {

@@ -5,27 +5,25 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.util.NetUtil;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The type and the encoded data of a DNS record. Names in this class have no final dot.
 ///
 /// @param data is read only by index, so that responses can share it. Unlike an array, it compares by content
 /// @param target the name in the data, or empty
-/// @param glue the address of the target, for the additional section
-record ZoneRecord(
-        DnsRecordType type,
-        ByteBuffer data,
-        String target,
-        @Nullable ZoneRecord glue) {
+/// @param glue the addresses of the target, for the additional section
+record ZoneRecord(DnsRecordType type, ByteBuffer data, String target, List<ZoneRecord> glue) {
 
     static final int MAX_LABEL = 63;
     static final int MAX_NAME_BYTES = 255;
 
     /// An A or AAAA record.
     static ZoneRecord address(byte[] ip) {
-        return new ZoneRecord(ip.length == 4 ? DnsRecordType.A : DnsRecordType.AAAA, ByteBuffer.wrap(ip), "", null);
+        return new ZoneRecord(
+                ip.length == 4 ? DnsRecordType.A : DnsRecordType.AAAA, ByteBuffer.wrap(ip), "", List.of());
     }
 
     /// An address, or a CNAME for a host name. Empty if DNS cannot express the name.
@@ -39,11 +37,11 @@ record ZoneRecord(
     /// A CNAME, PTR or NS record. Empty if DNS cannot express the name.
     static Optional<ZoneRecord> pointer(DnsRecordType type, String target) {
         return isName(target)
-                ? Optional.of(new ZoneRecord(type, ByteBuffer.wrap(encode(target)), target, null))
+                ? Optional.of(new ZoneRecord(type, ByteBuffer.wrap(encode(target)), target, List.of()))
                 : Optional.empty();
     }
 
-    static ZoneRecord srv(int weight, int port, String target, @Nullable ZoneRecord glue) {
+    static ZoneRecord srv(int weight, int port, String target, List<ZoneRecord> glue) {
         byte[] name = encode(target);
         ByteBuffer data = ByteBuffer.allocate(6 + name.length);
         data.putShort((short) 1).putShort((short) weight).putShort((short) port).put(name);
@@ -57,11 +55,24 @@ record ZoneRecord(
         ByteBuffer data = ByteBuffer.allocate(server.length + mailbox.length + 20);
         data.put(server).put(mailbox);
         data.putInt(1).putInt(3600).putInt(600).putInt(86_400).putInt(0);
-        return new ZoneRecord(DnsRecordType.SOA, data.flip(), "", null);
+        return new ZoneRecord(DnsRecordType.SOA, data.flip(), "", List.of());
     }
 
     boolean isAlias() {
         return type.equals(DnsRecordType.CNAME);
+    }
+
+    boolean needsAddresses() {
+        return isAlias() || (type.equals(DnsRecordType.SRV) && glue.isEmpty());
+    }
+
+    /// The target in lower case.
+    String host() {
+        return target.toLowerCase(Locale.ROOT);
+    }
+
+    ZoneRecord withGlue(List<ZoneRecord> addresses) {
+        return new ZoneRecord(type, data, target, addresses);
     }
 
     boolean matches(DnsRecordType asked) {

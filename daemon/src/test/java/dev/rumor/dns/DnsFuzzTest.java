@@ -18,15 +18,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DnsFuzzTest {
 
     private static final Optional<Catalog> CATALOG = Optional.of(SampleCatalog.create());
-    private static final DnsResponder RESPONDER =
-            new DnsResponder(new Zone("dc1", _ -> false), () -> CATALOG, new DnsCounters());
+    private static final DnsResponder RESPONDER = new DnsResponder(
+            new Zone("dc1", _ -> false), SampleCatalog.noHosts(), () -> CATALOG, Runnable::run, new DnsCounters());
 
     @MethodSource("queries")
     @FuzzTest
     void anyQueryGetsAValidResponse(byte[] message) {
         ByteBuf out = Unpooled.buffer();
         boolean isQuery = message.length >= 12 && message[2] >= 0;
-        assertThat(RESPONDER.respond(Unpooled.wrappedBuffer(message), false, out))
+        assertThat(RESPONDER.respond(Unpooled.wrappedBuffer(message), false, out, null))
                 .isEqualTo(isQuery);
         if (isQuery) {
             DnsTestClient.Response response = DnsTestClient.decode(out);

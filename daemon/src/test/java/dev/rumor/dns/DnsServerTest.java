@@ -42,7 +42,8 @@ class DnsServerTest {
     }
 
     private static DnsServer listen(int port) throws IOException {
-        return new DnsServer(new Address("127.0.0.1", port), "dc1", Optional.empty(), NOPLogger.NOP_LOGGER);
+        return new DnsServer(
+                new Address("127.0.0.1", port), "dc1", Optional.empty(), SampleCatalog.noHosts(), NOPLogger.NOP_LOGGER);
     }
 
     private static DnsTestClient.Response udp(String name, String type, int ednsSize) throws IOException {

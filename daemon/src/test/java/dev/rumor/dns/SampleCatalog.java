@@ -5,6 +5,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.slf4j.helpers.NOPLogger;
 
 /// A catalogue with all kinds of names and addresses, which a cluster on loopback cannot have.
 record SampleCatalog(
@@ -67,22 +69,32 @@ record SampleCatalog(
         Map.of("twelve", 12, "large", 500, "huge", 2000)
                 .forEach((name, count) -> IntStream.range(0, count)
                         .forEach(k -> all.add(passing(n1, at(name, "127.1." + k / 256 + "." + k % 256)))));
+        return of(List.of(n1, dotted, named, tooLong), all);
+    }
+
+    /// Knows no name, and makes a query wait for this result.
+    static HostAddresses noHosts() {
+        HostAddresses.Patience endless = new HostAddresses.Patience(Duration.ofHours(1), Duration.ofHours(1));
+        return new HostAddresses((_, _) -> List.of(), endless, System::nanoTime, NOPLogger.NOP_LOGGER);
+    }
+
+    static Catalog of(List<CatalogMember> members, List<ServiceInstance> all) {
         List<Catalog.Service> services = new ArrayList<>();
         all.stream()
                 .collect(Collectors.groupingBy(ServiceInstance::name))
                 .forEach((name, list) -> services.add(new Instances(name, list, Instant.EPOCH, new HashMap<>())));
-        return new SampleCatalog(1, List.of(n1, dotted, named, tooLong), services, false, Instant.EPOCH);
+        return new SampleCatalog(1, members, services, false, Instant.EPOCH);
     }
 
-    private static CatalogMember member(String name, String address) {
+    static CatalogMember member(String name, String address) {
         return new CatalogMember(name, name, address, 7400, "0.3.0", Map.of(), false, List.of(), Instant.EPOCH);
     }
 
-    private static ServiceDefinition at(String name, String address) {
+    static ServiceDefinition at(String name, String address) {
         return ServiceDefinition.of(name, 80).withAddress(address);
     }
 
-    private static ServiceInstance passing(CatalogMember member, ServiceDefinition definition) {
+    static ServiceInstance passing(CatalogMember member, ServiceDefinition definition) {
         return instance(member, definition, CheckStatus.PASSING);
     }
 
