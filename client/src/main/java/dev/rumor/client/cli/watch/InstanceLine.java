@@ -1,6 +1,9 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -18,7 +21,7 @@ public record InstanceLine(String template) {
             "endpoint", InstanceLine::endpoint,
             "address", ServiceInstance::address,
             "port", ServiceInstance::port,
-            "weight", instance -> instance.definition().weight(),
+            "weight", instance -> Math.max(1, weight(instance)),
             "member", instance -> instance.member().name());
 
     static final String PLACEHOLDERS = "{endpoint}, {address}, {port}, {weight} and {member}";
@@ -33,6 +36,19 @@ public record InstanceLine(String template) {
             throw new IllegalArgumentException("unknown placeholder {" + name + "}: use " + PLACEHOLDERS);
         }
         return field;
+    }
+
+    private static int weight(ServiceInstance instance) {
+        ServiceDefinition definition = instance.definition();
+        return instance.status() == CheckStatus.WARNING ? definition.warningWeight() : definition.weight();
+    }
+
+    /// The instances that get a line. nginx refuses the weight 0, so such instances are left out. If no others remain,
+    /// they get the weight 1: SRV clients use them too in this case.
+    List<ServiceInstance> select(List<ServiceInstance> healthy) {
+        List<ServiceInstance> weighted =
+                healthy.stream().filter(each -> weight(each) > 0).toList();
+        return template.contains("{weight}") && !weighted.isEmpty() ? weighted : healthy;
     }
 
     String format(ServiceInstance instance) {

@@ -103,6 +103,6 @@ final class ServiceWatchOptions {
 
     private Stream<InstanceList.Line> lines(List<ServiceInstance> instances) {
         InstanceLine template = line == null ? new InstanceLine("{endpoint}") : line;
-        return instances.stream().map(each -> InstanceList.Line.of(each, template));
+        return template.select(instances).stream().map(each -> InstanceList.Line.of(each, template));
     }
 }
