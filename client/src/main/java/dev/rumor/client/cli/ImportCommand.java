@@ -21,7 +21,7 @@ public final class ImportCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Set the keys in a file, in a directory, or in standard input.",
         "",
-        "Reads the output of 'rumor export', 'consul kv export' and 'etcdctl get -w json', nested JSON and YAML, "
+        "Reads the output of 'rumor export', 'consul kv export' and 'etcdctl get -w json', JSON, YAML, TOML, INI, "
                 + ".env files and Java properties. In a directory, each file that is not hidden becomes one key.",
         "",
         "The command checks the whole input first, and writes only the keys that differ. If it fails after it has "

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// A part of a JSON or YAML document. Scalars keep their text, so `1.10` does not become `1.1`.
+/// A part of a JSON, YAML or TOML document. Scalars keep their text, so `1.10` does not become `1.1`.
 @NullMarked
 sealed interface DocumentNode {
 
@@ -13,7 +13,12 @@ sealed interface DocumentNode {
     int line();
 
     /// @param isLiteral whether JSON writes the text without quotes: a number, `true`, `false` or `null`
-    record Scalar(int line, String text, boolean isLiteral) implements DocumentNode {
+    /// @param isPlain whether YAML derives the type from the text
+    record Scalar(int line, String text, boolean isLiteral, boolean isPlain) implements DocumentNode {
+        Scalar(int line, String text, boolean isLiteral) {
+            this(line, text, isLiteral, false);
+        }
+
         boolean isNull() {
             return isLiteral && text.equals("null");
         }

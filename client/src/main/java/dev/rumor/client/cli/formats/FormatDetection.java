@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Utf8;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,12 +25,10 @@ final class FormatDetection {
     private FormatDetection() {}
 
     /// @param name the name of the file; empty for standard input
-    static List<InputKey> read(InputStream input, String name, Consumer<String> notes) throws IOException {
+    static List<InputKey> read(InputStream input, String name, Dialect dialect, Consumer<String> notes)
+            throws IOException {
         byte[] head = new byte[HEAD_BYTES];
         int length = input.readNBytes(head, 0, HEAD_BYTES);
-        if (Utf8.hasUtf16Mark(head)) {
-            throw InputKey.error(1, KeyLines.wrongEncoding(head));
-        }
         String text = Utf8.withoutMark(new String(head, 0, length, UTF_8))
                 .lines()
                 .map(String::strip)
@@ -40,11 +36,10 @@ final class FormatDetection {
                 .collect(Collectors.joining("\n"));
         String lowerCaseName = name.toLowerCase(Locale.ROOT);
         // An export is recognised under any name.
-        ImportFormat format = ofExport(text).or(() -> ofName(lowerCaseName)).orElseGet(() -> ofFirstLine(text));
-        InputStream start = new ByteArrayInputStream(head, 0, length);
+        ImportFormat format =
+                ofExport(text).or(() -> ofName(lowerCaseName)).orElseGet(() -> ofFirstLine(text, lowerCaseName));
         try {
-            // A terminal reports the end of its input only once.
-            return format.read(length < HEAD_BYTES ? start : new SequenceInputStream(start, input), notes);
+            return format.read(InputText.rejoin(head, length, input), dialect, notes);
         } catch (RumorException e) {
             if (format == ImportFormat.JSONL && (lowerCaseName.endsWith(".json") || text.startsWith("{\n"))) {
                 notes.accept("the file was read as an export, with one object on each line; "
@@ -61,7 +56,9 @@ final class FormatDetection {
             case "yaml", "yml" -> Optional.of(ImportFormat.YAML);
             case "properties" -> Optional.of(ImportFormat.PROPERTIES);
             case "env" -> Optional.of(ImportFormat.ENV);
-            case "toml", "ini", "hcl", "xml", "csv" -> throw unknown();
+            case "toml" -> Optional.of(ImportFormat.TOML);
+            case "ini" -> Optional.of(ImportFormat.INI);
+            case "hcl", "xml", "csv" -> throw unknown();
             default -> name.startsWith(".env.") ? Optional.of(ImportFormat.ENV) : Optional.empty();
         };
     }
@@ -84,7 +81,7 @@ final class FormatDetection {
         return isExport || text.isEmpty() ? Optional.of(ImportFormat.JSONL) : Optional.empty();
     }
 
-    private static ImportFormat ofFirstLine(String text) {
+    private static ImportFormat ofFirstLine(String text, String name) {
         if (begins(text, "\\{|/\\*|\\[\\s*\\{")) {
             return ImportFormat.JSON;
         } else if (begins(text, "(export\\h+)?\\w+\\h*=")) {
@@ -93,6 +90,9 @@ final class FormatDetection {
             return ImportFormat.PROPERTIES;
         } else if (begins(text, "---|%YAML|\\S+\\h*:(\\s|$)")) {
             return ImportFormat.YAML;
+        } else if (begins(text, ";") || (begins(text, "\\[") && name.matches(".*\\.(cfg|cnf)"))) {
+            // A section alone can also begin TOML.
+            return ImportFormat.INI;
         }
         throw unknown();
     }

@@ -1,14 +1,9 @@
 package dev.rumor.client.cli.formats;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import dev.rumor.client.RumorException;
-import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.util.List;
-import java.util.Properties;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -21,10 +16,12 @@ enum ImportFormat {
     ETCD,
     JSON,
     YAML,
+    TOML,
+    INI,
     ENV,
     PROPERTIES;
 
-    static final String NAMES = "jsonl, consul, etcd, json, yaml, env or properties";
+    static final String NAMES = "jsonl, consul, etcd, json, yaml, toml, ini, env or properties";
 
     static ImportFormat parse(String name) {
         return Stream.of(values())
@@ -34,41 +31,19 @@ enum ImportFormat {
     }
 
     /// @param notes receives a sentence for each kind of data that is not imported
-    List<InputKey> read(InputStream input, Consumer<String> notes) throws IOException {
+    List<InputKey> read(InputStream input, Dialect dialect, Consumer<String> notes) throws IOException {
+        dialect.checkAppliesTo(name().toLowerCase(Locale.ROOT));
+        String text = this == JSONL ? "" : InputText.read(input);
         return switch (this) {
             case JSONL -> KeyLines.read(input);
-            case CONSUL -> StoreExports.consul(JsonDocuments.parse(text(input)), notes);
-            case ETCD -> StoreExports.etcd(JsonDocuments.parse(text(input)), notes);
-            case JSON -> NestedKeys.of(JsonDocuments.parse(text(input)));
-            case YAML -> NestedKeys.of(YamlDocuments.parse(text(input)));
-            case ENV -> DotEnv.parse(text(input));
-            case PROPERTIES -> properties(text(input));
+            case CONSUL -> StoreExports.consul(JsonDocuments.parse(text), notes);
+            case ETCD -> StoreExports.etcd(JsonDocuments.parse(text), notes);
+            case JSON -> NestedKeys.of(JsonDocuments.parse(text), dialect);
+            case TOML -> NestedKeys.of(TomlDocuments.parse(text), dialect);
+            case ENV -> DotEnv.parse(text, dialect);
+            case YAML -> KeyReferences.apply(Profiles.ofYaml(YamlDocuments.parse(text), dialect), this, dialect);
+            case INI -> KeyReferences.apply(IniFile.parse(text, dialect), this, dialect);
+            case PROPERTIES -> KeyReferences.apply(PropertyFile.parse(text, dialect), this, dialect);
         };
-    }
-
-    /// Returns the text without a byte order mark, and with LF as its only line end.
-    private static String text(InputStream input) throws IOException {
-        byte[] bytes = input.readAllBytes();
-        String text = Utf8.decode(bytes).orElseThrow(() -> {
-            long validLines = new String(bytes, ISO_8859_1)
-                    .lines()
-                    .takeWhile(line -> Utf8.decode(line.getBytes(ISO_8859_1)).isPresent())
-                    .count();
-            return InputKey.error((int) validLines + 1, KeyLines.wrongEncoding(bytes));
-        });
-        return Utf8.withoutMark(text).replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    private static List<InputKey> properties(String text) throws IOException {
-        Properties properties = new Properties();
-        try {
-            properties.load(new StringReader(text));
-        } catch (IllegalArgumentException malformed) {
-            throw RumorException.failed("\\u needs four hexadecimal digits in properties: write a backslash as \\\\");
-        }
-        return properties.stringPropertyNames().stream()
-                .sorted()
-                .map(name -> InputKey.set(name, properties.getProperty(name, ""), 0))
-                .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
@@ -25,13 +27,14 @@ public final class ImportSource {
 
     private static final String STANDARD_INPUT = "-";
 
+    private final Dialect dialect = new Dialect();
     private String path = STANDARD_INPUT;
     private @Nullable ImportFormat format;
     private String prefix = "";
     private String stripped = "";
 
     public CommandBuilder addTo(CommandBuilder command) {
-        return command.option(
+        command.option(
                         OptionSpec.builder("--format")
                                 .paramLabel("FORMAT")
                                 .description(ImportFormat.NAMES + ". Default: detected from the content and name."),
@@ -56,6 +59,7 @@ public final class ImportSource {
                                 .description("A file or a directory. Default: standard input."),
                         text -> text,
                         text -> path = text);
+        return dialect.addTo(command);
     }
 
     /// The prefix `app` would create `appdb/host`, and prune `apple/`.
@@ -95,6 +99,7 @@ public final class ImportSource {
         } catch (IOException e) {
             throw RumorException.failed("cannot read the input: " + e.getMessage());
         }
+        dialect.report(path.equals(STANDARD_INPUT) ? "standard input" : path, stdio::printError);
         if (!prefix.isEmpty()
                 && stripped.isEmpty()
                 && !keys.isEmpty()
@@ -131,15 +136,18 @@ public final class ImportSource {
                 return readStream(input, file.getName(), stdio);
             }
         }
-        if (format != null) {
-            throw RumorException.failed("--format does not apply to a directory: each file becomes one value");
+        dialect.checkAppliesTo("a directory");
+        if (format != null || dialect.encoding().isPresent()) {
+            throw RumorException.failed((format != null ? "--format" : "--encoding")
+                    + " does not apply to a directory: each file becomes one value");
         }
         return DirectoryKeys.read(file.toPath(), stdio::printError);
     }
 
     private List<InputKey> readStream(InputStream input, String name, Stdio stdio) throws IOException {
+        InputStream utf8 = InputText.asUtf8(input, dialect.encoding().orElse(UTF_8));
         return format == null
-                ? FormatDetection.read(input, name, stdio::printError)
-                : format.read(input, stdio::printError);
+                ? FormatDetection.read(utf8, name, dialect, stdio::printError)
+                : format.read(utf8, dialect, stdio::printError);
     }
 }

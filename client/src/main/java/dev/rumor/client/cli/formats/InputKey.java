@@ -79,6 +79,15 @@ public record InputKey(
         return change.key();
     }
 
+    /// The key as Spring names it.
+    String dottedKey() {
+        return key().replace('/', '.');
+    }
+
+    String text() {
+        return change.value() == null ? "" : new String(change.value(), UTF_8);
+    }
+
     public int valueBytes() {
         return change.value() == null ? 0 : change.value().length;
     }

@@ -23,7 +23,7 @@ public final class KeyLines {
     /// @throws RumorException with a sentence for the user if the file is invalid
     public static List<InputKey> readAll(File file) throws IOException {
         try (InputStream input = open(file)) {
-            return read(input);
+            return read(InputText.asUtf8(input, StandardCharsets.UTF_8));
         }
     }
 

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts a JSON or YAML document to keys. The names on the path to a value, joined by `/`, are its key.
+/// Converts a document to keys. The names on the path to a value, joined by `/`, are its key.
 @NullMarked
 final class NestedKeys {
 
     private final Map<String, InputKey> keys = new LinkedHashMap<>();
+    private final Dialect dialect;
 
-    private NestedKeys() {}
+    private NestedKeys(Dialect dialect) {
+        this.dialect = dialect;
+    }
 
-    static List<InputKey> of(List<DocumentNode> documents) {
+    static List<InputKey> of(List<DocumentNode> documents, Dialect dialect) {
         if (documents.isEmpty()) {
             return List.of();
         }
@@ -28,7 +31,7 @@ final class NestedKeys {
                     "the document must consist of names and values; for an array of keys, use --format consul if "
                             + "the values are Base64, and otherwise convert it with jq -c '.[]'");
         }
-        NestedKeys nested = new NestedKeys();
+        NestedKeys nested = new NestedKeys(dialect);
         root.fields().forEach((name, value) -> nested.add(name, value, 1));
         return List.copyOf(nested.keys.values());
     }
@@ -50,9 +53,12 @@ final class NestedKeys {
         }
     }
 
-    private static String json(DocumentNode node, int depth) {
+    private String json(DocumentNode node, int depth) {
         DocumentNode.checkDepth(depth, node.line());
         if (node instanceof DocumentNode.Scalar scalar) {
+            if (scalar.isPlain() && !scalar.isLiteral()) {
+                return YamlScalars.literal(scalar, dialect).orElseGet(() -> quote(scalar.text()));
+            }
             return scalar.isLiteral() ? scalar.text() : quote(scalar.text());
         }
         if (node instanceof DocumentNode.Mapping mapping) {
@@ -66,6 +72,10 @@ final class NestedKeys {
     }
 
     private static String quote(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return '"' + escape(text) + '"';
+    }
+
+    static String escape(String text) {
+        return new String(JsonStringEncoder.getInstance().quoteAsString(text));
     }
 }

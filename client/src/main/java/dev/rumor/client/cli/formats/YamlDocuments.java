@@ -138,7 +138,7 @@ final class YamlDocuments {
         return isPlain && NULLS.contains(text)
                 ? new DocumentNode.Scalar(line, "null", true)
                 : new DocumentNode.Scalar(
-                        line, text, isPlain && JSON_LITERAL.matcher(text).matches());
+                        line, text, isPlain && JSON_LITERAL.matcher(text).matches(), isPlain);
     }
 
     private DocumentNode sequence(int line, int depth) {

@@ -10,11 +10,14 @@ import dev.rumor.client.cli.FakeKeys;
 import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,12 +43,19 @@ class ImportFormatsTest {
         daemon.close();
     }
 
-    private Result importPath(Path path) {
-        return Cli.run(daemon, "", "import", path.toString());
+    private Result importPath(Path path, String... options) {
+        return Cli.run(
+                daemon,
+                "",
+                Stream.concat(Stream.of("import", path.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
-    private Result importFile(String name, String text) throws IOException {
-        return importPath(Files.writeString(directory.resolve(name), text.replace('¶', '\n')));
+    /// @param arguments the name of the file, and then any options
+    private Result importFile(String arguments, String text) throws IOException {
+        String[] words = arguments.split(" +");
+        Path file = Files.writeString(directory.resolve(words[0]), text.replace('¶', '\n'));
+        return importPath(file, Arrays.copyOfRange(words, 1, words.length));
     }
 
     private Result importResource(String name) throws IOException {
@@ -130,17 +140,112 @@ class ImportFormatsTest {
         a.env        | A=1¶B="2¶C=3                         | line 2: the closing quote is missing
         a.env        | A='1'2                               | after the closing quote
         a.properties | a=C:\\users                          | four hexadecimal digits
-        a.toml       | a = 1                                | cannot detect the format
+        a.hcl        | a = 1                                | cannot detect the format
+        a.toml       | a = 1¶b = text                       | line 2: invalid TOML
+        a.ini        | a = 1¶[db                            | line 2: expected [section]
+        a.json --quotes=keep      | {"a": 1}                | --quotes does not apply to json
+        a.env --references=expand | A=1¶B=$PATH             | line 2: a reference has no value
+        a.env --references=expand | A=¶B=${A:?}             | line 2: a reference has no value
+        a.env --references=expand | A=$(date)               | line 1: a reference must have a form
+        a.yml --references=expand | a: ${b}¶b: ${a}         | in a cycle
+        a.yml --profile=a         | spring.profiles: a & (b | must be a profile expression
         a            | <html>                               | cannot detect the format
         """)
     void anErrorNamesItsCause(String name, String text, String problem) throws IOException {
         assertRefused(importFile(name, text), problem);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        env        | A=1¶B=pw${A}       | pw${A}  | --references=expand    | pw1
+        env        | A=1¶B=pw$A         | pw$A    | --references=keep      | pw$A
+        env        | A=1¶B='pw'         | pw      | --quotes=keep          | 'pw'
+        env        | A=1¶B=pw\\ x       | pw\\ x  | --escapes=shell        | pw x
+        env        | A=1¶B=pw#x         | pw#x    | --inline-comments=all  | pw
+        env        | A=1¶B=pw #x        | pw      | --inline-comments=none | pw #x
+        env        | B=pw1¶B=pw2        | pw2     | --duplicates=first     | pw1
+        properties | B=pw1¶B=pw2        | pw2     | --duplicates=first     | pw1
+        properties | A=1¶B=pwé          | pwé     | --encoding=ISO-8859-1  | pwÃ©
+        properties | A=1¶B=${C}¶C=${D}  | ${C}    | --references=expand    | ${D}
+        yaml       | a: {b: 1}¶B: ${a.b:2} | ${a.b:2} | --references=expand | 1
+        yaml       | A: no¶B: [no, 010] | ["no","010"] | --yaml-lists=1.1  | [false,8]
+        yaml       | A: no¶B: [no, 010] | ["no","010"] | --yaml-lists=1.2  | ["no",10]
+        yaml       | A: no¶B: [22:22]   | ["22:22"] | --yaml-lists=1.1     | [1342]
+        ini        | A=1¶B=pw ;x        | pw      | --inline-comments=none | pw ;x
+        ini        | A=1¶B="pw;x" ;y    | pw;x    | --quotes=strip         | pw;x
+        ini        | A=1¶B=%(A)s%%      | %(A)s%% | --references=expand    | 1%
+        ini        | B=pw¶  C=1         | pw\\nC=1 | --indented=key        | pw
+        """)
+    void aDisputedLineHasAWarningAndAnOption(String format, String text, String usual, String option, String chosen)
+            throws IOException {
+        Result warned = importFile("a." + format, text);
+        assertThat(written(warned)).contains("B=" + usual);
+        assertThat(warned.err().replace(directory.toString(), ""))
+                .contains("a." + format + ", line 2: ", option.split("=")[0])
+                .doesNotContain("pw")
+                .hasLineCount(2);
+        Result decided = importFile("a." + format + " " + option, text);
+        assertThat(written(decided)).contains("B=" + chosen);
+        assertThat(decided.err()).doesNotContain("warning");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        a.toml       | title = "Shop"¶[db]¶port = 5432            | title=Shop;db/port=5432
+        a.toml       | a = 1.10¶b = 0x10¶c = 2024-01-02¶d = -inf  | a=1.10;b=16;c=2024-01-02;d=-inf
+        a.toml       | [[a]]¶b.c = [1, "x", true]                 | a=[{"b":{"c":[1,"x",true]}}]
+        a.ini        | ; x¶title = Shop¶[db] ; y¶port: 5432¶quick | title=Shop;db/port=5432;db/quick=
+        a.cfg        | [a "b"]¶  c = 1¶  d =¶    x¶    y          | a/b/c=1;a/b/d=x\\ny
+        a.properties | A=${A:1}¶B=${C}¶# x\\¶D=1\\¶#2¶D=1#2       | A=${A:1};B=${C};D=1#2
+        a.env        | A=5$¶A=5$                                  | A=5$
+        """)
+    void anUndisputedInputHasNoWarning(String name, String text, String expected) throws IOException {
+        Result result = importFile(name, "\uFEFF" + text.replace("¶", "\r\n"));
+        assertThat(written(result)).containsExactly(expected.split(";"));
+        assertThat(result.err()).doesNotContain("warning");
+    }
+
+    @Test
+    void referencesFollowTheRulesOfTheShell() throws IOException {
+        String text = "A=1¶E=¶A=$A.0¶B=\"${E:-${A}x}${E-y}${A:+z}\\$A\"¶C='$A'¶D=$C$$";
+        assertThat(written(importFile("a.env --references=expand", text)))
+                .containsExactly("A=1.0", "E=", "B=1.0xz$A", "C=$A", "D=$A$");
+        assertRefused(importFile("a.env --references=expand", "A=x¶" + "A=$A$A¶".repeat(40)), "more than 64 MiB");
+    }
+
+    @Test
+    void aProfileOverridesTheCommonDocument() throws IOException {
+        String yaml = "server: {port: 8080}¶---¶spring.config.activate: {on-profile: prod}¶server.port: 80¶"
+                + "---¶spring.profiles: [test, 'eu & !(prod | test)']¶debug: true";
+        assertRefused(importFile("a.yml", yaml), "--profile default|prod|test|eu");
+        assertRefused(importFile("a.yml --profile=prd", yaml), "no profile 'prd'");
+        assertThat(written(importFile("a.yml --profile=prod,eu", yaml))).containsExactly("server/port=80");
+        assertThat(written(importFile("a.yml --profile=eu", yaml))).containsExactly("server/port=8080", "debug=true");
+    }
+
+    @Test
+    void propertiesAreMergedWithAWarningUnlessAProfileIsChosen() throws IOException {
+        String text = "port=8080¶a[0]=x¶a[1]=y¶#---¶spring.config.activate.on-profile=prod¶# x¶#---¶port=80¶a[0]=z";
+        Result merged = importFile("a.properties", text);
+        assertThat(written(merged)).contains("port=80", "a[1]=y", "spring.config.activate.on-profile=prod");
+        assertThat(merged.err()).contains("a.properties, line 5: ", "--profile default|prod");
+        assertThat(written(importFile("a.properties --profile=prod", text))).containsExactly("a[0]=z", "port=80");
+        assertThat(written(importFile("a.properties --profile=default", text)))
+                .containsExactly("a[0]=x", "a[1]=y", "port=8080");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void aByteOrderMarkSelectsTheEncoding(String encoding) throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), "\uFEFFCITY=Zürich\r\n", Charset.forName(encoding));
+        assertThat(written(importPath(file))).containsExactly("CITY=Zürich");
+    }
+
     @Test
     void anotherEncodingIsNamed() throws IOException {
         Path file = Files.writeString(directory.resolve("a.env"), "A=1\nB=café", ISO_8859_1);
         assertRefused(importPath(file), "line 2: the text is not valid UTF-8");
+        assertThat(written(importPath(file, "--encoding=latin1"))).contains("B=café");
     }
 
     @Test
@@ -150,6 +255,8 @@ class ImportFormatsTest {
         assertRefused(importFile("a.yaml", deep), "100 levels of nesting");
         assertRefused(importFile("a.yaml", "a: 1¶b: " + "🦊".repeat(300_000)), "1,200,000 bytes");
         assertRefused(importFile("a.env", "A=1¶B=" + "x".repeat(1_200_000)), "line 2: the key 'B' has a value");
+        assertRefused(importFile("a.toml", "a = " + "[".repeat(50_000)), "nesting");
+        assertRefused(importFile("a.toml", "a.".repeat(50_000) + "a = 1"), "nesting");
         String aliases = IntStream.range(0, 40)
                 .mapToObj(k -> "a%2$s: &a%2$s [*a%1$s, *a%1$s]¶".formatted(k, k + 1))
                 .collect(Collectors.joining());

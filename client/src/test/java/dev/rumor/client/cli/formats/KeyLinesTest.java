@@ -133,7 +133,8 @@ class KeyLinesTest {
     void anotherEncodingIsNamed() throws IOException {
         String line = "{\"key\":\"a\",\"value\":\"café\"}";
         assertRefused(("\n" + line).getBytes(ISO_8859_1), "line 2: the text is not valid UTF-8");
-        assertRefused(("\uFEFF" + line).getBytes(UTF_16LE), "line 1: the text is not valid UTF-8");
+        assertRefused(line.getBytes(UTF_16LE), "line 1: the text has zero bytes");
+        assertWrites(("\uFEFF" + line).getBytes(UTF_16LE), KeyChange.set("a", json("café")));
     }
 
     @Test

@@ -1,0 +1,91 @@
+package dev.rumor.client.cli.formats;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Parses Java properties. [Properties] gets one entry at a time, because it reports neither lines nor repeated names.
+@NullMarked
+final class PropertyFile {
+
+    private static final Pattern COMMENT = Pattern.compile("[ \\t\\f]*+([#!]|$)");
+    private static final Pattern SEPARATOR = Pattern.compile("[#!]---\\h*+");
+
+    private PropertyFile() {}
+
+    /// Returns the keys sorted by name.
+    static List<InputKey> parse(String text, Dialect dialect) throws IOException {
+        List<List<InputKey>> documents = documents(text.lines().toList(), dialect);
+        List<InputKey> keys;
+        if (dialect.profiles().isEmpty()) {
+            Profiles.warnOfMerging(documents, dialect);
+            keys = documents.stream().flatMap(List::stream).toList();
+        } else {
+            keys = Profiles.select(documents, InputKey::key, dialect);
+        }
+        Map<String, InputKey> sorted = new TreeMap<>();
+        keys.forEach(each -> sorted.put(each.key(), each));
+        return List.copyOf(sorted.values());
+    }
+
+    private static List<List<InputKey>> documents(List<String> lines, Dialect dialect) throws IOException {
+        List<List<InputKey>> documents = new ArrayList<>();
+        Map<String, InputKey> keys = new LinkedHashMap<>();
+        for (int k = 0; k < lines.size(); k++) {
+            int first = k;
+            if (isSeparator(lines, k)) {
+                documents.add(List.copyOf(keys.values()));
+                keys.clear();
+            } else if (!COMMENT.matcher(lines.get(k)).lookingAt()) {
+                while (k + 1 < lines.size() && continues(lines.get(k))) {
+                    k++;
+                }
+                entry(String.join("\n", lines.subList(first, k + 1)), first + 1, dialect)
+                        .forEach(each -> dialect.put(keys, each));
+            }
+        }
+        documents.add(List.copyOf(keys.values()));
+        return documents;
+    }
+
+    /// In a block of comments, the dashes are only decoration.
+    private static boolean isSeparator(List<String> lines, int index) {
+        return SEPARATOR.matcher(lines.get(index)).matches()
+                && (index == 0
+                        || !lines.get(index - 1)
+                                .stripLeading()
+                                .startsWith(lines.get(index).substring(0, 1)));
+    }
+
+    private static boolean continues(String line) {
+        int end = line.length();
+        while (end > 0 && line.charAt(end - 1) == '\\') {
+            end--;
+        }
+        return (line.length() - end) % 2 == 1;
+    }
+
+    private static Stream<InputKey> entry(String text, int line, Dialect dialect) throws IOException {
+        if (dialect.encoding().isEmpty() && text.chars().anyMatch(each -> each > 127)) {
+            dialect.warn(
+                    line,
+                    "the text is read as Unicode, but some programs read properties as ISO-8859-1; choose with --encoding UTF-8|ISO-8859-1");
+        }
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(text + "\n"));
+        } catch (IllegalArgumentException malformed) {
+            throw InputKey.error(line, "\\u needs four hexadecimal digits in properties: write a backslash as \\\\");
+        }
+        return properties.stringPropertyNames().stream()
+                .map(name -> InputKey.set(name, properties.getProperty(name, ""), line));
+    }
+}
