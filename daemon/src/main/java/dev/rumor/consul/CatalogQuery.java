@@ -42,23 +42,23 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     }
 
     QueryResult checksOfNode() {
-        return checks(checksOf(catalog.member(selection.name()).stream(), instancesOfNode()), catalog.written());
+        return checks(checksOf(catalog.node(selection.name()).stream(), instancesOfNode()), catalog.written());
     }
 
     QueryResult checksInState() {
         String state = selection.name();
-        Stream<CheckRow> rows = checksOf(members(), allInstances())
+        Stream<CheckRow> rows = checksOf(selectedNodes(), allInstances())
                 .filter(row ->
                         state.equals("any") || row.state().status().label().equals(state));
         return checks(rows, catalog.written());
     }
 
     QueryResult nodes() {
-        Instant written = catalog.members().stream()
+        Instant written = catalog.nodes().stream()
                 .map(CatalogMember::written)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        return list(shapes.node, members().sorted(selection.byNode(catalog, CatalogMember::name)), written);
+        return list(shapes.node, selectedNodes().sorted(selection.byNode(catalog, CatalogMember::name)), written);
     }
 
     /// The index also covers the instances, because clients watch this list to learn about any registration.
@@ -95,12 +95,12 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
         JsonShape<CatalogMember> node = new ObjectShape<CatalogMember>()
                 .output("Node", shapes.node, member -> member)
                 .output("Services", shape, _ -> services);
-        byte[] body = catalog.member(selection.name()).map(node::encode).orElse(ifUnknown.getBytes(UTF_8));
+        byte[] body = catalog.node(selection.name()).map(node::encode).orElse(ifUnknown.getBytes(UTF_8));
         return result(body, catalog.written());
     }
 
-    private Stream<CatalogMember> members() {
-        return catalog.members().stream().filter(selection::hasNodeMeta);
+    private Stream<CatalogMember> selectedNodes() {
+        return catalog.nodes().stream().filter(selection::hasNodeMeta);
     }
 
     private Stream<ServiceInstance> instances() {
@@ -118,7 +118,7 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     }
 
     private Stream<ServiceInstance> instancesOfNode() {
-        return catalog.member(selection.name()).map(catalog::instancesOf).orElse(List.of()).stream();
+        return catalog.node(selection.name()).map(catalog::instancesOf).orElse(List.of()).stream();
     }
 
     private Instant serviceWritten() {

@@ -20,7 +20,7 @@ final class CatalogRoutes {
     /// The part of the catalogue on which a result depends.
     private enum Scope {
         SERVICE,
-        MEMBERS,
+        NODES,
         ALL
     }
 
@@ -49,7 +49,7 @@ final class CatalogRoutes {
         catalog.add("/health/state/**", Scope.ALL, CatalogQuery::checksInState);
         catalog.add("/catalog/services", Scope.ALL, CatalogQuery::services);
         catalog.add("/catalog/service/**", Scope.SERVICE, CatalogQuery::service);
-        catalog.add("/catalog/nodes", Scope.MEMBERS, CatalogQuery::nodes);
+        catalog.add("/catalog/nodes", Scope.NODES, CatalogQuery::nodes);
         catalog.add("/catalog/node/**", Scope.ALL, CatalogQuery::node);
         catalog.add("/catalog/node-services/**", Scope.ALL, CatalogQuery::nodeServices);
         routes.get("/catalog/datacenters", _ -> TEXTS.response(List.of(datacenter)));
@@ -79,7 +79,7 @@ final class CatalogRoutes {
             this.scope = scope;
             this.compute = compute;
             this.selection = RowSelection.of(request);
-            boolean isShared = scope == Scope.MEMBERS
+            boolean isShared = scope == Scope.NODES
                     || scope == Scope.SERVICE && request.rights().allows(Rights.Action.DISCOVER, request.name());
             this.rights = isShared ? Rights.ALL.rules() : request.rights().rules();
         }
@@ -108,7 +108,7 @@ final class CatalogRoutes {
             Object source = switch (scope) {
                 case SERVICE ->
                     catalog.service(request.name()).map(Object.class::cast).orElse(NO_SERVICE);
-                case MEMBERS -> catalog.members();
+                case NODES -> catalog.nodes();
                 case ALL -> catalog;
             };
             return cache.get(new Key(request.route(), selection, rights, kind), source, () -> {
@@ -118,7 +118,10 @@ final class CatalogRoutes {
                 return selection
                         .worker()
                         .run(() -> compute.apply(new CatalogQuery(
-                                catalog, selection, new CatalogShapes(datacenter, versions), versions)));
+                                catalog,
+                                selection,
+                                new CatalogShapes(datacenter, versions, new ExternalFields(catalog)),
+                                versions)));
             });
         }
     }

@@ -7,9 +7,11 @@ import static dev.rumor.consul.JsonShape.TEXTS;
 import static dev.rumor.consul.JsonShape.TEXT_MAP;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.TaggedAddress;
 import dev.rumor.consul.index.Version;
 import io.netty.util.NetUtil;
 import java.util.HashMap;
@@ -24,10 +26,10 @@ final class CatalogShapes {
             .field("Passing", NUMBER, ServiceDefinition::weight)
             .field("Warning", NUMBER, ServiceDefinition::warningWeight);
 
-    private static final JsonShape<Map<String, ServiceDefinition>> ADDRESSES =
-            new JsonShape.MapOf<>(new ObjectShape<ServiceDefinition>()
-                    .text("Address", ServiceDefinition::address)
-                    .field("Port", NUMBER, ServiceDefinition::port));
+    private static final JsonShape<Map<String, TaggedAddress>> ADDRESSES =
+            new JsonShape.MapOf<>(new ObjectShape<TaggedAddress>()
+                    .text("Address", TaggedAddress::address)
+                    .field("Port", NUMBER, TaggedAddress::port));
 
     /// Rumor has no service mesh, but clients use `Kind`, `Proxy` and `Connect` to exclude its proxies.
     private static final JsonShape<ServiceInstance> PROXY = new ObjectShape<ServiceInstance>()
@@ -40,7 +42,7 @@ final class CatalogShapes {
             new ObjectShape<ServiceInstance>().selector("Native", BOOLEAN, _ -> false);
 
     /// As the agent lists it.
-    static final JsonShape<CheckRow> CHECK = check(_ -> Version.NONE);
+    static final JsonShape<CheckRow> CHECK = check(_ -> Version.NONE, ExternalFields.NONE);
 
     static final JsonShape<ServiceDefinition> AGENT_SERVICE = agentService();
 
@@ -54,17 +56,19 @@ final class CatalogShapes {
     /// An element of `/catalog/service`.
     final JsonShape<ServiceInstance> flat;
 
-    CatalogShapes(String datacenter, CatalogVersions versions) {
-        check = check(versions::ofCheck);
+    CatalogShapes(String datacenter, CatalogVersions versions, ExternalFields external) {
+        check = check(row -> versions.ofCheck(row, external.definition(row)), external);
         service = instanceFields(new ObjectShape<>(), "", versions)
                 .text("Service", ServiceInstance::name)
                 .nullIfEmpty("Meta", instance -> instance.definition().meta());
-        node = nodeFields(datacenter, "Meta", (CatalogMember member) -> member).indexes(versions::ofNode);
+        node = nodeFields(datacenter, "Meta", (CatalogMember member) -> member, external)
+                .indexes(member -> versions.ofNode(member, external.node(member)));
         health = new ObjectShape<ServiceInstance>()
                 .field("Node", node, ServiceInstance::member)
                 .field("Service", service, instance -> instance)
                 .field("Checks", new JsonShape.ListOf<>(check), CheckRow::affecting);
-        flat = instanceFields(nodeFields(datacenter, "NodeMeta", ServiceInstance::member), "Service", versions)
+        flat = instanceFields(
+                        nodeFields(datacenter, "NodeMeta", ServiceInstance::member, external), "Service", versions)
                 .text("ServiceKind", _ -> "")
                 .text("ServiceName", ServiceInstance::name)
                 .field(
@@ -73,7 +77,7 @@ final class CatalogShapes {
                         instance -> instance.definition().meta());
     }
 
-    private static JsonShape<CheckRow> check(Function<CheckRow, Version> version) {
+    private static JsonShape<CheckRow> check(Function<CheckRow, Version> version, ExternalFields external) {
         return new ObjectShape<CheckRow>()
                 .indexes(version)
                 .text("Node", CheckRow::node)
@@ -86,11 +90,12 @@ final class CatalogShapes {
                 .text("ServiceName", CheckRow::serviceName)
                 .field("ServiceTags", TEXTS, CheckRow::serviceTags)
                 .text("Type", row -> row.state().kind())
-                .constant("Definition", "{}");
+                .encoded("Definition", external::definition);
     }
 
     static ObjectShape<ServiceDefinition> agentService() {
         return definitionFields(new ObjectShape<ServiceDefinition>(), "", service -> service)
+                .optional("TaggedAddresses", ADDRESSES, CatalogShapes::serviceAddresses)
                 .text("Service", ServiceDefinition::name)
                 .field("Meta", TEXT_MAP, ServiceDefinition::meta);
     }
@@ -101,24 +106,34 @@ final class CatalogShapes {
     }
 
     static Map<String, String> nodeMeta(CatalogMember member) {
+        if (member.isExternal()) {
+            return member.tags();
+        }
         Map<String, String> meta = new HashMap<>(member.tags());
         meta.putIfAbsent("consul-network-segment", "");
         return meta;
     }
 
-    private static <T> ObjectShape<T> nodeFields(String datacenter, String meta, Function<T, CatalogMember> member) {
+    private static <T> ObjectShape<T> nodeFields(
+            String datacenter, String meta, Function<T, CatalogMember> member, ExternalFields external) {
+        Function<CatalogMember, Map<String, String>> addresses =
+                each -> external.node(each).map(ExternalNode::taggedAddresses).orElseGet(() -> nodeAddresses(each));
         return new ObjectShape<T>()
-                .text("ID", member.andThen(CatalogShapes::nodeId))
+                .text(
+                        "ID",
+                        member.andThen(each ->
+                                external.node(each).map(ExternalNode::id).orElseGet(() -> nodeId(each))))
                 .text("Node", member.andThen(CatalogMember::name))
                 .text("Address", member.andThen(CatalogMember::address))
                 .text("Datacenter", _ -> datacenter)
-                .field("TaggedAddresses", TEXT_MAP, member.andThen(CatalogShapes::nodeAddresses))
-                .field(meta, TEXT_MAP, member.andThen(CatalogShapes::nodeMeta));
+                .nullIfEmpty("TaggedAddresses", member.andThen(addresses))
+                .nullIfEmpty(meta, member.andThen(CatalogShapes::nodeMeta));
     }
 
     private static ObjectShape<ServiceInstance> instanceFields(
             ObjectShape<ServiceInstance> shape, String prefix, CatalogVersions versions) {
         return definitionFields(shape, prefix, ServiceInstance::definition)
+                .optional(prefix + "TaggedAddresses", ADDRESSES, CatalogShapes::instanceAddresses)
                 .indexes(versions::ofInstance)
                 .field(prefix + "Proxy", PROXY, instance -> instance)
                 .field(prefix + "Connect", CONNECT, instance -> instance);
@@ -130,7 +145,6 @@ final class CatalogShapes {
                 .selector(prefix + "Kind", TEXT, _ -> "")
                 .field(prefix + "Tags", TEXTS, service.andThen(ServiceDefinition::tags))
                 .text(prefix + "Address", service.andThen(ServiceDefinition::address))
-                .optional(prefix + "TaggedAddresses", ADDRESSES, service.andThen(each -> tagged(each.address(), each)))
                 .field(prefix + "Port", NUMBER, service.andThen(ServiceDefinition::port))
                 .field(prefix + "Weights", WEIGHTS, service)
                 .field(prefix + "EnableTagOverride", BOOLEAN, service.andThen(ServiceDefinition::tagOverride));
@@ -140,6 +154,19 @@ final class CatalogShapes {
         Map<String, String> addresses = new HashMap<>(tagged(member.address(), member.address()));
         addresses.put("lan", member.address());
         addresses.put("wan", member.address());
+        return addresses;
+    }
+
+    private static Map<String, TaggedAddress> instanceAddresses(ServiceInstance instance) {
+        ServiceDefinition service = instance.definition();
+        return instance.member().isExternal() ? service.taggedAddresses() : serviceAddresses(service);
+    }
+
+    /// A Consul agent adds the address of the instance under the names that the definition does not use.
+    private static Map<String, TaggedAddress> serviceAddresses(ServiceDefinition service) {
+        Map<String, TaggedAddress> addresses =
+                new HashMap<>(tagged(service.address(), new TaggedAddress(service.address(), service.port())));
+        addresses.putAll(service.taggedAddresses());
         return addresses;
     }
 

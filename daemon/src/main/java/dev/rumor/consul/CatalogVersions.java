@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import static dev.rumor.consul.index.ContentHash.add;
 
+import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
@@ -9,6 +10,7 @@ import dev.rumor.consul.index.Numbering;
 import dev.rumor.consul.index.Version;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Finds the indexes of the rows of one result. The time of the write is part of each hash, so a row that was
 /// removed and registered again counts as changed.
@@ -19,8 +21,8 @@ record CatalogVersions(Numbering numbering, long query) {
     private static final int CHECK = 3;
     private static final int PRESUMED_CHECK = 4;
 
-    Version ofNode(CatalogMember member) {
-        int content = Objects.hash(member.origin(), member.address(), member.tags());
+    Version ofNode(CatalogMember member, Optional<ExternalNode> external) {
+        int content = Objects.hash(member.origin(), member.address(), member.tags(), external);
         return row(add(NODE, member.name()), content, member.written());
     }
 
@@ -29,10 +31,11 @@ record CatalogVersions(Numbering numbering, long query) {
         return row(id, Objects.hash(instance.definition(), instance.address()), instance.written());
     }
 
-    Version ofCheck(CheckRow check) {
+    Version ofCheck(CheckRow check, String definition) {
         CheckState state = check.state();
         long id = add(add(check.isPresumed() ? PRESUMED_CHECK : CHECK, check.node()), state.id());
-        return row(id, Objects.hash(state.status().ordinal(), state.output(), state.notes()), check.written());
+        return row(
+                id, Objects.hash(state.status().ordinal(), state.output(), state.notes(), definition), check.written());
     }
 
     Version ofResult(long hash, Instant written) {

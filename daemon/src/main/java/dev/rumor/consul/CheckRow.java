@@ -31,7 +31,9 @@ record CheckRow(String node, CheckState state, String serviceName, List<String> 
 
     private static Stream<CheckRow> ofMember(CatalogMember member, boolean isPresumedHealthy) {
         CheckState liveness = member.isAbsent() ? ABSENT : ALIVE;
-        return Stream.concat(Stream.of(isPresumedHealthy ? PRESUMED : liveness), member.checks().stream())
+        Stream<CheckState> serfHealth =
+                member.isExternal() ? Stream.empty() : Stream.of(isPresumedHealthy ? PRESUMED : liveness);
+        return Stream.concat(serfHealth, member.checks().stream())
                 .map(check -> new CheckRow(member.name(), check, "", List.of(), member.written()))
                 .sorted(ORDER);
     }

@@ -57,6 +57,7 @@ public final class ConsulRoutes {
 
         // Services and members
         CatalogRoutes.addTo(routes, queries, options.datacenter());
+        CatalogWrites.addTo(routes);
         AgentWrites.addTo(routes);
         AgentReads.addTo(routes);
         AgentHealth.addTo(routes);
@@ -111,12 +112,15 @@ public final class ConsulRoutes {
         return request;
     }
 
-    private void checkParameters(ConsulRequest request) {
-        String datacenter = request.parameter("dc");
+    void checkDatacenter(String datacenter) {
         if (!datacenter.isEmpty() && !datacenter.equalsIgnoreCase(options.datacenter())) {
             throw HttpError.withStatus(
                     500, "No path to datacenter: this cluster is '" + options.datacenter() + "' (--datacenter)");
         }
+    }
+
+    private void checkParameters(ConsulRequest request) {
+        checkDatacenter(request.parameter("dc"));
         for (String scope : List.of("ns", "partition", "peer", "sameness-group")) {
             if (!request.parameter(scope).isEmpty()) {
                 throw HttpError.invalid("the parameter '" + scope + "' is not supported: Rumor has no namespaces,"

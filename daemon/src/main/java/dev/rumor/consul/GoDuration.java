@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses durations in the format of Go, for example `1m30s` or `0.5s`.
+/// Parses and prints durations in the format of Go, for example `1m30s` or `0.5s`.
 final class GoDuration {
 
     private static final int MAX_LENGTH = 64;
@@ -34,6 +34,20 @@ final class GoDuration {
         return nanos.toBigInteger().bitLength() < Long.SIZE
                 ? Optional.of(Duration.ofNanos(text.startsWith("-") ? -nanos.longValue() : nanos.longValue()))
                 : Optional.empty();
+    }
+
+    /// @param value positive
+    static String format(Duration value) {
+        if (value.toSeconds() == 0) {
+            return decimal(value.toNanos(), 6) + "ms";
+        }
+        return (value.toHours() > 0 ? value.toHours() + "h" : "")
+                + (value.toMinutes() > 0 ? value.toMinutesPart() + "m" : "")
+                + decimal(value.minusMinutes(value.toMinutes()).toNanos(), 9) + "s";
+    }
+
+    private static String decimal(long digits, int scale) {
+        return BigDecimal.valueOf(digits, scale).stripTrailingZeros().toPlainString();
     }
 
     private static long nanosOf(String unit) {

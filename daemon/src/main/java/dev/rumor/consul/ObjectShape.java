@@ -85,9 +85,13 @@ final class ObjectShape<T> implements JsonShape<T> {
     }
 
     ObjectShape<T> constant(String name, String encoded) {
-        writers.add((json, _) -> {
+        return encoded(name, _ -> encoded);
+    }
+
+    ObjectShape<T> encoded(String name, Function<T, String> getter) {
+        writers.add((json, value) -> {
             json.writeFieldName(name);
-            json.writeRawValue(encoded);
+            json.writeRawValue(getter.apply(value));
         });
         return this;
     }

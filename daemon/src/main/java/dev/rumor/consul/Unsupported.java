@@ -38,11 +38,6 @@ final class Unsupported {
         add(routes, "Rumor has no network coordinates", "/coordinate");
         add(
                 routes,
-                "an instance belongs to the member at which it is registered; use /v1/agent/service/register",
-                "/catalog/register",
-                "/catalog/deregister");
-        add(
-                routes,
                 "use --seeds, 'rumor leave' and 'rumor evict' to change the members",
                 "/agent/join",
                 "/agent/leave",

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FilterTest {
 
     static final JsonShape<ServiceInstance> SHAPE =
-            new CatalogShapes("dc1", new CatalogVersions(PortableNumbering.INSTANCE, 0)).health;
+            new CatalogShapes("dc1", new CatalogVersions(PortableNumbering.INSTANCE, 0), ExternalFields.NONE).health;
 
     static final ServiceInstance WEB = new ServiceInstance(
             new CatalogMember(

@@ -12,7 +12,9 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.client.security.Rights;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
 import dev.rumor.services.PublishedCatalog;
 import java.util.List;
@@ -33,7 +35,21 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
-        return whenReady(() -> checkNames(service).thenCompose(_ -> own().register(client.rights(), service, others)));
+        return whenReady(() -> checkVersion(service)
+                .thenCompose(_ -> checkNames(service))
+                .thenCompose(_ -> own().register(client.rights(), service, others)));
+    }
+
+    /// A member of release 0.3 would answer with a part of the tags, and a proxy would apply a part of its rules.
+    private CompletableFuture<?> checkVersion(ServiceDefinition service) {
+        if (OlderServices.moreTags(service).isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        String feature = "an instance with " + OlderServices.MORE_TAGS;
+        Answer<Boolean> answer = new Answer<>(parts.node());
+        answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
+                .ifPresentOrElse(answer::failed, () -> answer.complete(true)));
+        return answer;
     }
 
     private CompletableFuture<Void> checkNames(ServiceDefinition service) {

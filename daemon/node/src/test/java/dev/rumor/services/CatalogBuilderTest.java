@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
@@ -15,6 +16,7 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.ExternalEntry;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
 import java.lang.management.ManagementFactory;
@@ -58,6 +60,50 @@ class CatalogBuilderTest {
 
     private static Stream<CheckStatus> statuses(Catalog catalog, String service) {
         return catalog.instances(service).stream().map(ServiceInstance::status);
+    }
+
+    private void addExternal(ExternalEntry entry) {
+        builder.setExternal(ExternalHost.empty(entry.node().name()).path(entry), Optional.of(entry), Instant.EPOCH);
+    }
+
+    private static ExternalNode external(String name, String wan) {
+        return new ExternalNode(name, "", "db.example", Map.of("wan", wan), Map.of());
+    }
+
+    @Test
+    void theEntriesOfAnExternalNodeCanArriveInAnyOrder() {
+        ExternalNode node = external("x", "one");
+        CheckState state = new CheckState("c", "c", "stated", WARNING, "", "", "db");
+        addExternal(new ExternalEntry(node, null, new ExternalNode.Check(state, "{}")));
+        assertThat(withAbsent("").services()).isEmpty();
+
+        // A concurrent removal of the node leaves the same entries.
+        addExternal(new ExternalEntry(node, ServiceDefinition.of("db", 1), null));
+        Catalog early = withAbsent("");
+        assertThat(early.instances("db")).map(ServiceInstance::address).containsExactly("db.example");
+        assertThat(statuses(early, "db")).containsExactly(WARNING);
+
+        addExternal(new ExternalEntry(node, null, null));
+        Catalog complete = withAbsent("");
+        assertThat(complete.externalNode("X")).contains(node);
+        assertThat(complete.service("db")).isNotEqualTo(early.service("db"));
+
+        addExternal(new ExternalEntry(node, ServiceDefinition.of("other", 1), null));
+        assertThat(withAbsent("").service("db")).isEqualTo(complete.service("db"));
+    }
+
+    @Test
+    void anExternalNodeIsNoMember() {
+        addExternal(new ExternalEntry(external("x", ""), ServiceDefinition.of("db", 1), null));
+        addExternal(new ExternalEntry(external("y", ""), ServiceDefinition.of("db", 2), null));
+        Catalog catalog = withAbsent("bc");
+
+        assertThat(catalog.isIsolated()).isTrue();
+        assertThat(catalog.members()).hasSize(4);
+        assertThat(catalog.member("x")).isEmpty();
+        assertThat(catalog.instancesOf(catalog.node("y").orElseThrow()))
+                .map(ServiceInstance::port)
+                .containsExactly(2);
     }
 
     @Test

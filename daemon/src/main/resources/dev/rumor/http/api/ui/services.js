@@ -7,7 +7,8 @@ import { Badge, Card, Listing, Pending, Tags, html, link } from "./widgets.js";
 const STATUSES = ["critical", "warning", "passing"];
 
 const Check = ({ check }) => html`
-  <p><${Badge} state=${check.status} /> ${check.name}</p>
+  <p><${Badge} state=${check.status} /> ${check.name || check.id}
+    ${check.kind === "stated" && html` <span class="soft">(stated, not checked)</span>`}</p>
   <pre class="soft">${check.output || check.notes}</pre>`;
 
 const serviceRow = service => html`
@@ -21,7 +22,7 @@ const failingRow = check => html`
 
 const instanceRow = instance => html`
   <tr key="${instance.member} ${instance.id}">
-    <td>${instance.id} <span class="soft">on</span> ${instance.member}</td>
+    <td>${instance.id} <span class="soft">on</span> ${instance.member} ${instance.external && html`<${Tags} tags=${["external"]} />`}</td>
     <td><${Badge} state=${instance.status} />${instance.member_absent && html`<${Badge} state="absent" />`}</td>
     <td class="mono">${instance.address.includes(":") ? `[${instance.address}]` : instance.address}:${instance.port}</td>
     <td><${Tags} tags=${[...instance.tags, ...pairs(instance.meta)]} /></td>
@@ -41,7 +42,7 @@ export function Services() {
     <//>
     ${failing?.length > 0 && html`
       <${Card} id="failing" title="Failing checks">
-        <${Listing} items=${failing} noun="check" columns=${["Check", "Member", "Instance"]} words=${Object.values} row=${failingRow} />
+        <${Listing} items=${failing} noun="check" columns=${["Check", "Node", "Instance"]} words=${Object.values} row=${failingRow} />
       <//>`}`;
 }
 
