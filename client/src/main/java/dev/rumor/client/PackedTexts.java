@@ -7,6 +7,7 @@ import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -21,24 +22,38 @@ import org.jspecify.annotations.Nullable;
 /// Many short texts in one array. Every member holds the tags and metadata of all instances, and separate strings
 /// would need up to twenty times the size of their text.
 ///
-/// The texts must be valid Unicode.
+/// The texts must be valid Unicode, and have at most [ServiceLimits#MAX_ALL_TAGS] characters together.
 @NullMarked
 final class PackedTexts extends AbstractList<String> implements RandomAccess, Serializable {
 
     private static final long serialVersionUID = 1;
 
     private final byte[] utf8;
-    private final int[] ends;
+
+    /// The lower 16 bits of the offset after each text. The capacity counts only two bytes for an offset, so the upper
+    /// bits follow in a second half only if the texts are large.
+    private final char[] ends;
 
     private PackedTexts(List<String> texts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        ends = new int[texts.size()];
+        int count = texts.size();
+        char[] halves = new char[2 * count];
         int index = 0;
         for (String text : texts) {
             all.writeBytes(text.getBytes(UTF_8));
-            ends[index++] = all.size();
+            halves[count + index] = (char) (all.size() >>> Character.SIZE);
+            halves[index++] = (char) all.size();
         }
         utf8 = all.toByteArray();
+        ends = isLarge() ? halves : Arrays.copyOf(halves, count);
+    }
+
+    private boolean isLarge() {
+        return utf8.length > Character.MAX_VALUE;
+    }
+
+    private int end(int index) {
+        return ends[index] + (isLarge() ? ends[size() + index] << Character.SIZE : 0);
     }
 
     static List<String> copyOf(List<String> texts) {
@@ -52,13 +67,13 @@ final class PackedTexts extends AbstractList<String> implements RandomAccess, Se
 
     @Override
     public String get(int index) {
-        int start = index == 0 ? 0 : ends[index - 1];
-        return new String(utf8, start, ends[index] - start, UTF_8);
+        int start = index == 0 ? 0 : end(index - 1);
+        return new String(utf8, start, end(index) - start, UTF_8);
     }
 
     @Override
     public int size() {
-        return ends.length;
+        return isLarge() ? ends.length / 2 : ends.length;
     }
 
     private static final class Pairs extends AbstractMap<String, String> implements Serializable {
