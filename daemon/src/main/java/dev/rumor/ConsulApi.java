@@ -2,6 +2,7 @@ package dev.rumor;
 
 import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
+import dev.rumor.consul.AgentHost;
 import dev.rumor.consul.ConsulDialect;
 import dev.rumor.consul.ConsulRoutes;
 import dev.rumor.consul.ConsulSettings;
@@ -48,7 +49,7 @@ final class ConsulApi implements AutoCloseable {
     }
 
     /// Starts to accept connections.
-    void open(Rumor rumor) {
+    void open(Rumor rumor, AgentHost host) {
         NodeApi node = rumor.host().api();
         HttpApi.connect(server, node);
         server.setDialect(new ConsulDialect(config.find(ConsulSettings.LOOPBACK_RIGHTS)));
@@ -58,7 +59,7 @@ final class ConsulApi implements AutoCloseable {
                 config.get(HttpSettings.READ_ONLY));
         indexes = Optional.of(new Indexes(rumor.dataDir(), config.get(ConsulSettings.PORTABLE_INDEXES), log));
         server.serve(
-                ConsulRoutes.of(node, options, indexes.get(), server.loop()),
+                ConsulRoutes.of(node, options, host, indexes.get(), server.loop()),
                 HttpApi.hostNames(config, requestedAddress));
     }
 

@@ -2,11 +2,13 @@ package dev.rumor;
 
 import dev.rumor.api.Services;
 import dev.rumor.client.Address;
+import dev.rumor.consul.AgentHost;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.dns.DnsServer;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
+import dev.rumor.http.api.Metrics;
 import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
@@ -20,6 +22,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -75,6 +78,7 @@ final class FrontEnds implements AutoCloseable {
             serviceFiles = Optional.of(new ServiceDirectory(directory.get(), log));
         }
         Optional<HttpServer> httpServer = Optional.empty();
+        Optional<Metrics> metrics = Optional.empty();
         Optional<DnsServer> dns = bindDns();
         Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
         if (httpAddress.isPresent()) {
@@ -83,11 +87,13 @@ final class FrontEnds implements AutoCloseable {
             bound.put(Kind.HTTP, new Bound(http.address(), http::open, http::close));
             observer = http.observer();
             httpServer = Optional.of(http.server());
+            metrics = Optional.of(http.metrics());
         }
         Optional<Address> consulAddress = config.find(ConsulSettings.HTTP);
         if (consulAddress.isPresent()) {
             ConsulApi consul = new ConsulApi(config, consulAddress.get(), httpServer, log);
-            bound.put(Kind.CONSUL, new Bound(consul.address(), consul::open, consul::close));
+            AgentHost host = new AgentHost(address(Kind.DNS), metrics, this::reloadServiceFiles);
+            bound.put(Kind.CONSUL, new Bound(consul.address(), rumor -> consul.open(rumor, host), consul::close));
         }
     }
 
@@ -114,8 +120,9 @@ final class FrontEnds implements AutoCloseable {
         });
     }
 
-    void reloadServiceFiles() {
-        serviceFiles.ifPresent(ServiceDirectory::reload);
+    /// Completes with the errors of the files that were not loaded.
+    CompletableFuture<List<String>> reloadServiceFiles() {
+        return serviceFiles.map(ServiceDirectory::reload).orElse(CompletableFuture.completedFuture(List.of()));
     }
 
     Optional<Address> address(Kind kind) {

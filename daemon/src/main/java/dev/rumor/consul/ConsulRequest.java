@@ -2,16 +2,21 @@ package dev.rumor.consul;
 
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.HttpError;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import java.time.Duration;
 import java.util.List;
 
 /// A request that has passed the rules that all paths share.
 ///
 /// @param route the pattern of the path
 record ConsulRequest(String route, ApiRequest http, Session session) {
+
+    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     /// The text that has matched the `**` of the route; may be empty.
     String name() {
@@ -45,6 +50,15 @@ record ConsulRequest(String route, ApiRequest http, Session session) {
         }
     }
 
+    /// For how long a blocking query is held.
+    long waitNanos() {
+        Duration wait = parameter("wait").isEmpty()
+                ? DEFAULT_WAIT
+                : GoDuration.parse(parameter("wait"))
+                        .orElseThrow(() -> HttpError.invalid("invalid wait time: use a unit, as in 55s or 5m"));
+        return Math.min((wait.isPositive() ? wait : DEFAULT_WAIT).toNanos(), MAX_WAIT.toNanos());
+    }
+
     byte[] body() {
         return http.body();
     }
@@ -60,6 +74,13 @@ record ConsulRequest(String route, ApiRequest http, Session session) {
     /// The session for reads of keys.
     Session reader() {
         return session.named(userAgent());
+    }
+
+    /// For a request that does not reach the node, which checks all other rights.
+    void require(Rights.Action action) {
+        rights().denial(action, "").ifPresent(denial -> {
+            throw new HttpError(ErrorCode.DENIED, denial);
+        });
     }
 
     Rights rights() {

@@ -48,7 +48,8 @@ public final class ConsulRoutes {
     }
 
     /// @param loop the HTTP event loop
-    public static List<Route> of(NodeApi node, Options options, Indexes indexes, ScheduledExecutorService loop) {
+    public static List<Route> of(
+            NodeApi node, Options options, AgentHost host, Indexes indexes, ScheduledExecutorService loop) {
         ConsulRoutes routes = new ConsulRoutes(node, options);
         BlockingQueries queries = new BlockingQueries(loop, indexes);
         // Keys and events
@@ -59,9 +60,13 @@ public final class ConsulRoutes {
         CatalogRoutes.addTo(routes, queries, options.datacenter());
         CatalogWrites.addTo(routes);
         AgentWrites.addTo(routes);
-        AgentReads.addTo(routes);
+        AgentReads.addTo(routes, options.datacenter());
         AgentHealth.addTo(routes);
-        MemberRoutes.addTo(routes, options.datacenter());
+        MemberRoutes.addTo(routes, options.datacenter(), host.dns());
+
+        // The daemon itself
+        AgentCommands.addTo(routes, host);
+        routes.get("/agent/metrics", request -> AgentMetrics.answer(request, host));
 
         Unsupported.addTo(routes);
         return List.copyOf(routes.routes);
@@ -122,7 +127,9 @@ public final class ConsulRoutes {
     private void checkParameters(ConsulRequest request) {
         checkDatacenter(request.parameter("dc"));
         for (String scope : List.of("ns", "partition", "peer", "sameness-group")) {
-            if (!request.parameter(scope).isEmpty()) {
+            String value = request.parameter(scope);
+            boolean isDefault = value.equals("default") && (scope.equals("ns") || scope.equals("partition"));
+            if (!value.isEmpty() && !isDefault) {
                 throw HttpError.invalid("the parameter '" + scope + "' is not supported: Rumor has no namespaces,"
                         + " partitions or peered clusters");
             }

@@ -26,14 +26,10 @@ final class MemberRoutes {
 
     private MemberRoutes() {}
 
-    static void addTo(ConsulRoutes routes, String datacenter) {
-        addTo(routes, datacenter, Optional.empty());
-    }
-
     static void addTo(ConsulRoutes routes, String datacenter, Optional<Address> dns) {
         JsonShape<CatalogMember> member = member(datacenter);
         add(routes, "/agent/self", self(datacenter, member, dns), Catalog::self);
-        add(routes, "/agent/members", new JsonShape.ListOf<>(member), Catalog::members);
+        routes.getFiltered("/agent/members", request -> members(request, member));
         // Every node accepts writes, so each one is the leader for its clients.
         add(routes, "/status/leader", TEXT, catalog -> address(catalog.self()));
         add(routes, "/status/peers", TEXTS, catalog -> List.of(address(catalog.self())));
@@ -45,6 +41,16 @@ final class MemberRoutes {
                 request -> ApiResponse.after(
                         request.session().services().catalog(),
                         catalog -> Worker.RESPONSES.respond(() -> shape.response(part.apply(catalog)))));
+    }
+
+    private static ApiResponse members(ConsulRequest request, JsonShape<CatalogMember> member) {
+        RowSelection selection = RowSelection.of(request);
+        JsonShape<List<CatalogMember>> list = new JsonShape.ListOf<>(member);
+        return ApiResponse.after(
+                request.session().services().catalog(),
+                catalog -> selection
+                        .worker()
+                        .respond(() -> list.response(selection.filtered(member, catalog.members().stream()))));
     }
 
     private static String address(CatalogMember member) {

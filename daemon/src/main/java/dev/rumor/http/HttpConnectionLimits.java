@@ -79,8 +79,11 @@ final class HttpConnectionLimits {
         }
 
         boolean tryStartStream() {
-            hasStream = isOpen && streams < limits.streams();
-            streams += hasStream ? 1 : 0;
+            // A request that waits several times counts once.
+            if (!hasStream && isOpen && streams < limits.streams()) {
+                hasStream = true;
+                streams++;
+            }
             return hasStream;
         }
 

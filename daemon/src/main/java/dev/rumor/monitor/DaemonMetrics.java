@@ -9,11 +9,15 @@ import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.Metrics;
 import dev.rumor.metrics.NodeMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Collectors;
 
 /// The metrics of the node, the HTTP server and the JVM.
 public final class DaemonMetrics implements Metrics, AutoCloseable {
@@ -67,6 +71,20 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
     public String scrape() {
         processMetrics.addGauges();
         return registry.scrape();
+    }
+
+    @Override
+    public List<Sample> samples() {
+        processMetrics.addGauges();
+        return registry.getMeters().stream()
+                .filter(meter -> meter.getId().getType() == Meter.Type.GAUGE
+                        || meter.getId().getType() == Meter.Type.COUNTER)
+                .map(meter -> new Sample(
+                        meter.getId().getName(),
+                        meter.getId().getTags().stream().collect(Collectors.toMap(Tag::getKey, Tag::getValue)),
+                        meter.measure().iterator().next().getValue()))
+                .filter(sample -> Double.isFinite(sample.value()))
+                .toList();
     }
 
     @Override

@@ -77,6 +77,10 @@ class ConsulAccessIT {
                     "PUT txn [{'KV':{'Verb':'get','Key':'app/inbox/a'}}]",
                     "PUT txn [{'KV':{'Verb':'delete-tree'}}]",
                     "PUT event/fire/a",
+                    "PUT agent/reload",
+                    "PUT agent/leave",
+                    "PUT agent/force-leave/n2",
+                    "GET agent/metrics",
                     "GET event/list")) {
                 port.expect(403, request);
             }
@@ -107,6 +111,14 @@ class ConsulAccessIT {
             port.ok("PUT agent/service/register {'Name':'web'}", HEADER, token.bearer());
             assertThat(port.ok("GET catalog/services").body()).contains("web");
             assertThat(port.ok("GET status/leader").body()).contains("127.0.0.1");
+        }
+    }
+
+    @Test
+    void notEvenAnAdminEvictsAMemberWithoutASignature() throws IOException {
+        try (ConsulPort port = secured(Map.of("consul-loopback-rights", "admin"))) {
+            port.ok("PUT agent/reload");
+            assertThat(port.expect(403, "PUT agent/force-leave/n2").body()).contains("rumor evict");
         }
     }
 
@@ -192,6 +204,7 @@ class ConsulAccessIT {
                     "PUT event/fire/a",
                     "PUT agent/service/register {'Name':'web'}",
                     "PUT agent/check/pass/a",
+                    "PUT agent/leave",
                     "PUT agent/maintenance?enable=1")) {
                 assertThat(port.expect(403, request).body()).contains("--http-read-only");
             }

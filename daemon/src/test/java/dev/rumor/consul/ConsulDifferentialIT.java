@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rumor.DaemonNode;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.bench.Processes;
@@ -148,6 +149,10 @@ class ConsulDifferentialIT {
             json.forEachEntry((name, value) ->
                     fields.put(name, INCOMPARABLE.contains(name) ? value.getNodeType() : normalised(value)));
             fields.remove("consul");
+            if (json.path("Service").isTextual()) {
+                // Only later versions of Consul name the datacenter in the services of the agent.
+                fields.remove("Datacenter", TextNode.valueOf("dc1"));
+            }
             return fields;
         }
         return json.asText().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? "UUID" : json;

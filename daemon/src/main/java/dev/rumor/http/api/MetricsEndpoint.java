@@ -10,8 +10,6 @@ import dev.rumor.http.Worker;
 /// Reports the metrics to Prometheus.
 final class MetricsEndpoint {
 
-    private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
     private final Metrics metrics;
 
     MetricsEndpoint(Metrics metrics) {
@@ -27,6 +25,6 @@ final class MetricsEndpoint {
     }
 
     ApiResponse scrape(ApiRequest request) {
-        return Worker.SCRAPES.respond(() -> ApiResponse.ok(CONTENT_TYPE, metrics.scrape()));
+        return Worker.SCRAPES.respond(() -> ApiResponse.ok(Metrics.CONTENT_TYPE, metrics.scrape()));
     }
 }
