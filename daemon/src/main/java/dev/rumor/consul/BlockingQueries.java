@@ -6,7 +6,6 @@ import dev.rumor.consul.index.Indexes;
 import dev.rumor.consul.index.IssuedIndexes.Position;
 import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
-import dev.rumor.http.HttpError;
 import dev.rumor.net.Loops;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,9 +62,6 @@ final class BlockingQueries {
             IndexKind kind,
             long hash) {}
 
-    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
-    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
-
     /// Without it, a client that alternates between two daemons would ask as fast as they answer.
     private static final Duration FOREIGN_WAIT = Duration.ofMillis(750);
 
@@ -87,7 +83,7 @@ final class BlockingQueries {
 
     ApiResponse answer(ConsulRequest request, Query query) {
         long known = request.parameter("index").isEmpty() ? 0 : request.unsigned("index");
-        long nanos = waitNanos(request.parameter("wait"));
+        long nanos = request.waitNanos();
         IndexKind kind = query.hasExactIndex() ? IndexKind.EXACT : indexes.kindOf(known);
         Position client = indexes.issued().find(kind, query.id(), known);
         if (client.hash().isPresent()) {
@@ -127,14 +123,6 @@ final class BlockingQueries {
 
     private ApiResponse respond(QueryResult result, Position client) {
         return responses.of(result, indexes.issued().answer(client, result.version()));
-    }
-
-    private static long waitNanos(String text) {
-        Duration wait = text.isEmpty()
-                ? DEFAULT_WAIT
-                : GoDuration.parse(text)
-                        .orElseThrow(() -> HttpError.invalid("invalid wait time: use a unit, as in 55s or 5m"));
-        return Math.min((wait.isPositive() ? wait : DEFAULT_WAIT).toNanos(), MAX_WAIT.toNanos());
     }
 
     /// The clients that have the same result of the same query. A group ends with its last client.

@@ -51,9 +51,10 @@ final class EventEndpoint {
                 request.parameter("tag"));
         event.check();
         byte[] json = JsonBytes.of(event::write);
+        CompletableFuture<Boolean> listed = recent.expect(event);
         return ApiResponse.after(
                 request.session().broadcast(UserEvent.TOPIC, json, Wait.local()),
-                stored -> new ApiResponse.Full(200, ApiResponse.JSON, Map.of(), json));
+                stored -> ApiResponse.after(listed, _ -> new ApiResponse.Full(200, ApiResponse.JSON, Map.of(), json)));
     }
 
     private ApiResponse list(ConsulRequest request, BlockingQueries queries) {

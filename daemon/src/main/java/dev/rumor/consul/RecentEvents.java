@@ -14,10 +14,12 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.net.RateLimitedLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ final class RecentEvents {
     private final RateLimitedLog warnings =
             new RateLimitedLog(LoggerFactory.getLogger("rumor")::warn, System::nanoTime);
     private final Set<CompletableFuture<Boolean>> waiting = ConcurrentHashMap.newKeySet();
+    private final Map<Long, CompletableFuture<Boolean>> expected = new ConcurrentHashMap<>();
     private volatile List<UserEvent> events = List.of();
     private volatile @Nullable CompletableFuture<Boolean> loaded;
 
@@ -59,6 +62,17 @@ final class RecentEvents {
             change.complete(true);
         }
         return change;
+    }
+
+    /// Completes when [#list] accounts for an event that this node is about to store, or after a second.
+    CompletableFuture<Boolean> expect(UserEvent event) {
+        if (loaded == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        expected.put(event.index(), read);
+        read.whenComplete((done, failure) -> expected.remove(event.index()));
+        return read.completeOnTimeout(false, 1, TimeUnit.SECONDS);
     }
 
     private CompletableFuture<Boolean> start() {
@@ -98,6 +112,7 @@ final class RecentEvents {
 
     private void add(List<ReceivedRecord> records) {
         List<UserEvent> all = new ArrayList<>(events);
+        List<CompletableFuture<Boolean>> senders = new ArrayList<>();
         for (ReceivedRecord record : records) {
             Optional<UserEvent> event = UserEvent.decode(record.payload());
             if (event.isEmpty()) {
@@ -106,11 +121,13 @@ final class RecentEvents {
                         "the record " + record.id() + " has the topic " + UserEvent.TOPIC + ", but is not an event");
             }
             event.filter(this::isForThisMember).ifPresent(all::add);
+            event.map(each -> expected.get(each.index())).ifPresent(senders::add);
         }
         if (all.size() > events.size()) {
             events = List.copyOf(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
             List.copyOf(waiting).forEach(each -> each.complete(true));
         }
+        senders.forEach(each -> each.complete(true));
     }
 
     private boolean isForThisMember(UserEvent event) {

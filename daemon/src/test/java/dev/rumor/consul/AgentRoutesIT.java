@@ -85,6 +85,16 @@ class AgentRoutesIT {
     }
 
     @Test
+    void anEventIsListedAsSoonAsItIsFired() throws IOException {
+        try (ConsulPort port = ConsulPort.start("n1", Map.of()).ready()) {
+            for (int count = 1; count <= 20; count++) {
+                port.ok("PUT event/fire/deploy");
+                assertThat(port.ok("GET event/list").json()).hasSize(count);
+            }
+        }
+    }
+
+    @Test
     void aRunningMemberLeavesAndAStoppedOneIsForcedToLeave() throws IOException {
         try (ConsulPort first = ConsulPort.start("n1", Map.of()).ready()) {
             try (ConsulPort leaving = join("n2", first)) {
