@@ -87,6 +87,7 @@ public final class Main implements Runnable {
             }
         });
         commands.put("data", () -> DataCommand.commandLine(stdio, environment));
+        commands.put("consul", () -> ConsulCommand.commandLine(stdio, environment));
         commands.put("warm-up", () -> new WarmUpCommand());
         commands.put("completion", () -> new CompletionCommand(stdio));
         commands.put("version", () -> new VersionCommand());

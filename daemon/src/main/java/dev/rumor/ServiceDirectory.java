@@ -61,6 +61,8 @@ final class ServiceDirectory implements AutoCloseable {
     /// Whether the node has once accepted all files. Until then, it can have stored instances whose file is unknown.
     private boolean isComplete;
 
+    private boolean hasStoppedScripts;
+
     /// @throws IOException if a file is invalid. The daemon must not start then: it does not know which of its
     ///     stored instances came from this file
     ServiceDirectory(Path directory, Logger log) throws IOException {
@@ -189,6 +191,7 @@ final class ServiceDirectory implements AutoCloseable {
             warnOfSettings(ServiceFile.merge(accepted).settings());
         } catch (IOException failed) {
             errors.add("no service file was loaded: " + failed.getMessage() + "; the previous services remain");
+            stopScripts(services);
         }
         if (!isClosed) {
             errors.forEach(log::warn);
@@ -213,7 +216,7 @@ final class ServiceDirectory implements AutoCloseable {
             Map<Path, ServiceFile> next = new TreeMap<>(accepted);
             next.compute(file, (_, _) -> files.get(file));
             try {
-                if (!next.equals(accepted)) {
+                if (hasStoppedScripts || !next.equals(accepted)) {
                     publish(services, next);
                 }
             } catch (IOException e) {
@@ -221,6 +224,14 @@ final class ServiceDirectory implements AutoCloseable {
             }
         }
         return refused;
+    }
+
+    /// A script runs only while a file defines it. An incomplete set of files removes no instance.
+    private void stopScripts(Services services) {
+        if (isComplete && accepted.values().stream().anyMatch(ServiceFile::hasScript)) {
+            services.replaceFromFiles(List.of(), List.of(), false);
+            hasStoppedScripts = true;
+        }
     }
 
     private void warnOfSettings(List<String> settings) {
@@ -242,6 +253,7 @@ final class ServiceDirectory implements AutoCloseable {
             throw new IOException(NodeException.of(refused).getMessage(), refused);
         }
         accepted = files;
+        hasStoppedScripts = false;
         isComplete = coversAll;
         log.info(
                 "service files in {}: {}, instances: {}",

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The definitions in a JSON or HCL file of a Consul agent.
@@ -99,6 +100,11 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
         if (memory > ServiceMemory.MAX_FROM_FILES) {
             throw new TooLargeException(ServiceMemory.describeExcess(ServiceMemory.MAX_FROM_FILES));
         }
+    }
+
+    boolean hasScript() {
+        return Stream.concat(checks.stream(), services.stream().flatMap(each -> each.checks().stream()))
+                .anyMatch(each -> each.kind() == CheckDefinition.Kind.SCRIPT);
     }
 
     private static long memoryOf(Collection<ServiceFile> files) {

@@ -68,6 +68,7 @@ class CliTest {
                 "data accept-loss --help",
                 "data new-identity --help",
                 "data take-over --help",
+                "consul check --help",
                 "broadcast --help",
                 "read --help",
                 "members --help",

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.api.Services;
 import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.http.api.HttpTestClient;
 import dev.rumor.node.Rumor;
@@ -101,6 +106,67 @@ class ServiceDirectoryIT {
         assertThatThrownBy(this::open).hasMessageContainingAll("b.json", "'servcie'");
         write("a.hcl", "service {}");
         assertThatThrownBy(this::open).hasMessageContainingAll("a.hcl", "line 1: the name of a service");
+    }
+
+    @Test
+    void theDirectoryOfAnAgentLoadsWithOneWarning() throws IOException {
+        Rumor node = nodes.start("n1", Map.of());
+        write("consul.hcl", "encrypt = 's3cret' \n acl { tokens { agent = 's3cret' } }");
+        write("web.json", "{'log_level':'warn','node_meta':{'rack':'r4'},'service':[{'name':'web','port':80.0}]}");
+        write("more.hcl", "services { name = 'a' } \n services { name = 'b' }");
+        write("empty.hcl", "");
+        write("consul.env", "A=b");
+        write("old.json/db.json", "{'service':{'name':'db'}}");
+        Logger log = (Logger) LoggerFactory.getLogger("agent directory");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(lines);
+        try (ServiceDirectory files = new ServiceDirectory(directory, log)) {
+            files.follow(ServiceDirectory.servicesOf(node.host().api()));
+            awaitServices(node, "a", "b", "web");
+            assertThat(files.reload().join()).isEmpty();
+        }
+        assertThat(lines.list)
+                .singleElement()
+                .asString()
+                .contains("log_level (no counterpart)", "node_meta (use --tag)", "encrypt (use --secret-file)")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void aCheckFindsItsServiceInALaterFileAlthoughAThirdFileIsRefused() throws IOException {
+        Services services =
+                ServiceDirectory.servicesOf(nodes.start("n1", Map.of()).host().api());
+        write("a.hcl", "check { name = 'beat', service_id = 'web', ttl = '1h' }");
+        write("b.hcl", "service { name = 'web' }");
+        write("c.hcl", "check { name = 'disk', args = ['true'], interval = '1h' }");
+        try (ServiceDirectory files = open()) {
+            assertThat(files.load(services)).singleElement().asString().contains("c.hcl", "--check-scripts");
+        }
+        await().untilAsserted(() -> assertThat(services.local().join().checks())
+                .extracting(each -> each.id() + " of " + each.serviceId())
+                .containsExactly("beat of web"));
+    }
+
+    @Test
+    void aScriptStopsWhileItsDirectoryIsMissing() throws IOException {
+        Path files = directory.resolve("files");
+        write("files/a.hcl", "service { name = 'a', check { args = ['true'], interval = '100ms' } }");
+        Rumor node = nodes.start("n1", Map.of("services-dir", files.toString(), "check-scripts", "true"));
+        awaitStatus(node, CheckStatus.PASSING);
+        Path moved = Files.move(files, directory.resolve("moved"));
+        awaitStatus(node, CheckStatus.CRITICAL);
+        write("moved/refused.hcl", "check { name = 'b', service_id = 'missing', ttl = '1h' }");
+        Files.move(moved, files);
+        awaitStatus(node, CheckStatus.PASSING);
+    }
+
+    private static void awaitStatus(Rumor node, CheckStatus status) {
+        Services services = ServiceDirectory.servicesOf(node.host().api());
+        await().untilAsserted(() -> assertThat(services.local().join().checks())
+                .extracting(CheckState::status)
+                .containsExactly(status));
     }
 
     private ServiceDirectory open() throws IOException {

@@ -1,0 +1,98 @@
+package dev.rumor.consul.migration;
+
+import dev.rumor.consul.AgentSettings;
+import dev.rumor.consul.JsonFields;
+import dev.rumor.consul.migration.MigrationReport.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/// The settings in all files of an agent. As in Consul, a later file replaces a value, and adds to a list or a map.
+/// A path such as `ports.http` names a nested setting.
+public final class AgentConfig {
+
+    private final MigrationReport report;
+    private final Map<String, JsonFields> files = new LinkedHashMap<>();
+    private final Set<String> untranslated = new TreeSet<>();
+    private boolean isComplete = true;
+
+    public AgentConfig(MigrationReport report) {
+        this.report = report;
+    }
+
+    public void add(String file, JsonFields fields) {
+        for (String field : fields.names()) {
+            try {
+                AgentSettings.identify(fields, field).ifPresent(name -> {
+                    untranslated.add(name);
+                    files.put(file, fields);
+                });
+            } catch (IllegalArgumentException unknown) {
+                addUnreadable(file, unknown);
+            }
+        }
+    }
+
+    public void addUnreadable(String file, Exception reason) {
+        isComplete = false;
+        report.add(Kind.PROBLEM, file + ": " + reason.getMessage());
+    }
+
+    /// False if a setting may be missing because of an error.
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /// The top-level names that no caller has asked for.
+    Set<String> untranslated() {
+        return untranslated;
+    }
+
+    /// The value of the first path that has one.
+    Optional<String> text(String... paths) {
+        List<String> values = Stream.of(paths)
+                .flatMap(path -> last(path, JsonFields::text).stream())
+                .toList();
+        return values.stream().filter(value -> !value.isEmpty()).findFirst();
+    }
+
+    int port(String name, int defaultPort) {
+        return last("ports." + name, JsonFields::integer).orElse(defaultPort);
+    }
+
+    /// Those of the paths that have a value other than zero, false or empty.
+    List<String> enabled(String paths) {
+        return Stream.of(paths.split(" "))
+                .filter(path -> last(path, JsonFields::isSet).orElse(false))
+                .toList();
+    }
+
+    <T> Optional<T> last(String path, BiFunction<JsonFields, String, T> reader) {
+        return all(path, reader).stream().reduce((_, later) -> later);
+    }
+
+    <T> List<T> all(String path, BiFunction<JsonFields, String, T> reader) {
+        List<String> names = List.of(path.split("\\."));
+        untranslated.remove(names.getFirst());
+        List<T> values = new ArrayList<>();
+        files.forEach((file, fields) -> {
+            Stream<JsonFields> parents = Stream.of(fields);
+            for (String name : names.subList(0, names.size() - 1)) {
+                parents = parents.flatMap(each -> each.blocks(name).stream());
+            }
+            try {
+                parents.filter(each -> each.has(names.getLast()))
+                        .forEach(each -> values.add(reader.apply(each, names.getLast())));
+            } catch (IllegalArgumentException wrongType) {
+                addUnreadable(file, wrongType);
+            }
+        });
+        return values;
+    }
+}
