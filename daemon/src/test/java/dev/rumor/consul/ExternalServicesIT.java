@@ -100,7 +100,7 @@ class ExternalServicesIT {
         AgentClient first = start("n1");
         first.put(REGISTER, onDb(LEDGER));
         AgentClient second = start("n2", seeds(first));
-        cli(daemons.get("n1").rumor(), "leave", "--yes");
+        cli(daemons.get("n1").rumor(), "leave");
         await().until(() -> second.get("catalog/nodes").each("/Node").equals(List.of("db", "n2")));
         daemons.remove("n2").close();
 
