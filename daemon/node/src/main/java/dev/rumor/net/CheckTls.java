@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -96,6 +97,7 @@ final class CheckTls {
                 case NotSslRecordException _ -> "the server does not use TLS";
                 case CertificateExpiredException _ -> "the certificate has expired";
                 case CertificateNotYetValidException _ -> "the certificate is not valid yet";
+                case CertificateParsingException _ -> "the certificate is malformed, for example without an issuer";
                 // The validation of the chain throws subclasses.
                 case CertificateException e
                 when e.getClass() == CertificateException.class -> "the certificate is not valid for this server name";

@@ -19,6 +19,8 @@ public final class TargetPolicy {
 
     static final String SCRIPTS_DISABLED = "script checks are disabled; enable them with --check-scripts";
 
+    static final String OPTION = "--check-networks ";
+
     private final boolean allowsScripts;
     private final List<IpNetwork> networks;
     private final List<InetSocketAddress> ownPorts = new CopyOnWriteArrayList<>();
@@ -98,10 +100,7 @@ public final class TargetPolicy {
 
     /// The option of the daemon that allows these networks.
     public static String option(List<IpNetwork> networks) {
-        return networks.stream()
-                .map(IpNetwork::toString)
-                .distinct()
-                .collect(Collectors.joining(",", "--check-networks ", ""));
+        return networks.stream().map(IpNetwork::toString).distinct().collect(Collectors.joining(",", OPTION, ""));
     }
 
     private static List<IpNetwork> attachedNetworks() {
