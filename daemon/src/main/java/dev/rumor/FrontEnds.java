@@ -50,6 +50,7 @@ final class FrontEnds implements AutoCloseable {
     private final Logger log;
     private final Map<Kind, Bound> bound = new EnumMap<>(Kind.class);
     private Optional<ServiceDirectory> serviceFiles = Optional.empty();
+    private Optional<Metrics> metrics = Optional.empty();
     private NodeObserver observer = NodeObserver.NONE;
 
     FrontEnds(Config config) {
@@ -78,7 +79,6 @@ final class FrontEnds implements AutoCloseable {
             serviceFiles = Optional.of(new ServiceDirectory(directory.get(), log));
         }
         Optional<HttpServer> httpServer = Optional.empty();
-        Optional<Metrics> metrics = Optional.empty();
         Optional<DnsServer> dns = bindDns();
         Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
         if (httpAddress.isPresent()) {
@@ -92,9 +92,18 @@ final class FrontEnds implements AutoCloseable {
         Optional<Address> consulAddress = config.find(ConsulSettings.HTTP);
         if (consulAddress.isPresent()) {
             ConsulApi consul = new ConsulApi(config, consulAddress.get(), httpServer, log);
-            AgentHost host = new AgentHost(address(Kind.DNS), metrics, this::reloadServiceFiles);
-            bound.put(Kind.CONSUL, new Bound(consul.address(), rumor -> consul.open(rumor, host), consul::close));
+            bound.put(
+                    Kind.CONSUL,
+                    new Bound(consul.address(), rumor -> consul.open(rumor, agentHost(rumor)), consul::close));
         }
+    }
+
+    private AgentHost agentHost(Rumor rumor) {
+        Runnable stop = () -> {
+            log.info("stopping, as requested through the Consul API");
+            Thread.startVirtualThread(rumor::close);
+        };
+        return new AgentHost(address(Kind.DNS), metrics, this::reloadServiceFiles, stop);
     }
 
     /// Adds the observer that the front ends need.

@@ -16,9 +16,7 @@ final class AgentCommands {
 
     static void addTo(ConsulRoutes routes, AgentHost host) {
         routes.put("/agent/reload", request -> reload(request, host));
-        routes.put(
-                "/agent/leave",
-                request -> ApiResponse.after(request.session().leave(HANDOVER), _ -> ConsulRoutes.EMPTY));
+        routes.put("/agent/leave", request -> leave(request, host));
         routes.put("/agent/force-leave/**", request -> evict(request.session(), request.name()));
     }
 
@@ -28,6 +26,18 @@ final class AgentCommands {
             if (!errors.isEmpty()) {
                 throw HttpError.withStatus(500, String.join("\n", errors));
             }
+            return ConsulRoutes.EMPTY;
+        });
+    }
+
+    /// The only member has no cluster to leave, so it stops and keeps its data.
+    private static ApiResponse leave(ConsulRequest request, AgentHost host) {
+        request.require(Rights.Action.ADMIN);
+        return ApiResponse.after(request.session().overview(), cluster -> {
+            if (cluster.members().size() > 1 || !request.http().client().isOnThisHost()) {
+                return ApiResponse.after(request.session().leave(HANDOVER), _ -> ConsulRoutes.EMPTY);
+            }
+            request.http().answered().thenRun(host.stop());
             return ConsulRoutes.EMPTY;
         });
     }

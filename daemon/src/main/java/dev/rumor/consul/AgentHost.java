@@ -11,5 +11,9 @@ import java.util.function.Supplier;
 ///
 /// @param metrics empty if the daemon collects none
 /// @param reload loads the service files, and returns the errors of those that it could not load
+/// @param stop starts to stop the daemon
 public record AgentHost(
-        Optional<Address> dns, Optional<Metrics> metrics, Supplier<CompletableFuture<List<String>>> reload) {}
+        Optional<Address> dns,
+        Optional<Metrics> metrics,
+        Supplier<CompletableFuture<List<String>>> reload,
+        Runnable stop) {}

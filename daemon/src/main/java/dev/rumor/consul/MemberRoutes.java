@@ -30,6 +30,12 @@ final class MemberRoutes {
         JsonShape<CatalogMember> member = member(datacenter);
         add(routes, "/agent/self", self(datacenter, member, dns), Catalog::self);
         routes.getFiltered("/agent/members", request -> members(request, member));
+        // go-micro chooses the first of its agents that answers this path.
+        add(
+                routes,
+                "/agent/host",
+                new JsonShape.MapOf<>(TEXT_MAP),
+                catalog -> Map.of("Host", Map.of("hostname", catalog.self().name())));
         // Every node accepts writes, so each one is the leader for its clients.
         add(routes, "/status/leader", TEXT, catalog -> address(catalog.self()));
         add(routes, "/status/peers", TEXTS, catalog -> List.of(address(catalog.self())));

@@ -30,6 +30,7 @@ class AgentRoutesIT {
                     .isEqualTo("udp://" + port.node().dnsAddress().orElseThrow());
             assertThat(self.at("/Stats/consul/leader_addr"))
                     .isEqualTo(port.ok("GET status/leader").json());
+            assertThat(port.ok("GET agent/host").body()).contains("n1");
             port.expect(400, "GET agent/self?ns=other");
             port.expect(400, "GET agent/self?peer=default");
 
@@ -108,6 +109,9 @@ class AgentRoutesIT {
             first.ok("PUT agent/force-leave/n3");
             awaitStatuses(first, "1");
             assertThat(first.send("PUT agent/force-leave/unknown").status()).isBetween(400, 499);
+
+            first.ok("PUT agent/leave");
+            EVENTUALLY.until(() -> first.node().rumor().ended().isDone());
         }
     }
 
