@@ -36,14 +36,8 @@ final class Unsupported {
         add(routes, "Rumor has no Raft snapshots; use 'rumor export' and 'rumor import'", "/snapshot");
         add(routes, "Rumor has no prepared queries; use /v1/health/service/NAME", "/query");
         add(routes, "Rumor has no network coordinates", "/coordinate");
-        add(
-                routes,
-                "use --seeds, 'rumor leave' and 'rumor evict' to change the members",
-                "/agent/join",
-                "/agent/leave",
-                "/agent/force-leave");
-        add(routes, "send SIGHUP to the daemon to reload its files", "/agent/reload");
-        add(routes, "use the log of the daemon, and /metrics on its --http port", "/agent/metrics", "/agent/monitor");
+        add(routes, "a request cannot merge clusters; start the daemon with --seeds", "/agent/join");
+        add(routes, "use the log of the daemon", "/agent/monitor");
     }
 
     private static void add(ConsulRoutes routes, String explanation, String... paths) {

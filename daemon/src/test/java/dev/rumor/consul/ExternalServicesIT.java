@@ -116,6 +116,24 @@ class ExternalServicesIT {
     }
 
     @Test
+    void membersThatWereApartMergeTheirChanges() throws IOException {
+        AgentClient first = start("n1");
+        first.put(REGISTER, onDb("'Service':{'Service':'ledger','ID':'old'}"));
+        AgentClient second = start("n2", seeds(first));
+        daemons.remove("n1").close();
+        second.put(REGISTER, onDb(LEDGER));
+        daemons.remove("n2").close();
+        AgentClient remover = start("n1");
+        remover.put(DEREGISTER, "{'Node':'db'}");
+        assertThat(remover.get(HEALTH).json()).isEmpty();
+
+        for (AgentClient each : List.of(remover, start("n2", seeds(remover)))) {
+            await().until(() -> each.get(HEALTH).each("/Service/ID").equals(List.of("ledger")));
+            assertThat(each.get(HEALTH).each("/Node/Address")).containsExactly("127.0.0.9");
+        }
+    }
+
+    @Test
     void aMemberKeepsItsNameAndHidesAnOlderNode() throws IOException {
         AgentClient first = start("n1");
         first.put(REGISTER, onDb(LEDGER));

@@ -19,7 +19,9 @@ import java.util.TreeMap;
 final class ExternalEdit {
 
     /// Of the instances and checks of one node, because each change visits all of them.
-    static final int MAX_PARTS = 4096;
+    private static final int MAX_PARTS = 4096;
+
+    private static final int MAX_CHECKS_PER_REQUEST = 256;
 
     private final Rights rights;
     private final ExternalHost before;
@@ -35,6 +37,7 @@ final class ExternalEdit {
 
     /// Also writes unchanged parts, because another member can have accepted a change that is still on its way.
     Map<String, Optional<byte[]>> register(ExternalNode.Update update) {
+        limit("checks in one request", 0, update.checks().size(), MAX_CHECKS_PER_REQUEST);
         if (!update.keepsNode() || !host.exists()) {
             putNode(update.node());
         }
@@ -81,11 +84,12 @@ final class ExternalEdit {
     private void putService(ServiceDefinition service) {
         require(Rights.Action.REGISTER, service.name());
         requireRightFor(service.id());
+        ExternalEntry entry = new ExternalEntry(host.node(), service, null);
         if (host.service(service.id()).isEmpty()) {
             // These checks were written concurrently with the removal of an earlier instance.
             host.checksOf(service.id()).forEach(each -> remove(each.path()));
         }
-        put(new ExternalEntry(before.exists() && !host.exists() ? before.node() : host.node(), service, null));
+        put(entry);
     }
 
     private void putCheck(Check check) {
