@@ -1,10 +1,10 @@
 package dev.rumor.consul;
 
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
 import dev.rumor.consul.index.IssuedIndexes.Position;
-import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.net.Loops;
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class BlockingQueries {
             return hold(request, query, client, client.hash().getAsLong(), nanos);
         }
         return ApiResponse.after(query.read(kind), reading -> {
-            Version current = reading.result().version();
+            ContentVersion current = reading.result().version();
             if (client.has(current)) {
                 return hold(request, query, client.at(current), current.hash(), nanos);
             }

@@ -12,7 +12,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
-import dev.rumor.consul.index.Version;
+import dev.rumor.consul.index.ContentVersion;
 import io.netty.util.NetUtil;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class CatalogShapes {
             new ObjectShape<ServiceInstance>().selector("Native", BOOLEAN, _ -> false);
 
     /// As the agent lists it.
-    static final JsonShape<CheckRow> CHECK = check(_ -> Version.NONE, ExternalFields.NONE);
+    static final JsonShape<CheckRow> CHECK = check(_ -> ContentVersion.NONE, ExternalFields.NONE);
 
     static final JsonShape<ServiceDefinition> AGENT_SERVICE = agentService();
 
@@ -77,7 +77,7 @@ final class CatalogShapes {
                         instance -> instance.definition().meta());
     }
 
-    private static JsonShape<CheckRow> check(Function<CheckRow, Version> version, ExternalFields external) {
+    private static JsonShape<CheckRow> check(Function<CheckRow, ContentVersion> version, ExternalFields external) {
         return new ObjectShape<CheckRow>()
                 .indexes(version)
                 .text("Node", CheckRow::node)

@@ -6,8 +6,8 @@ import dev.rumor.api.ExternalNode;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.Numbering;
-import dev.rumor.consul.index.Version;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,28 +21,28 @@ record CatalogVersions(Numbering numbering, long query) {
     private static final int CHECK = 3;
     private static final int PRESUMED_CHECK = 4;
 
-    Version ofNode(CatalogMember member, Optional<ExternalNode> external) {
+    ContentVersion ofNode(CatalogMember member, Optional<ExternalNode> external) {
         int content = Objects.hash(member.origin(), member.address(), member.tags(), external);
         return row(add(NODE, member.name()), content, member.written());
     }
 
-    Version ofInstance(ServiceInstance instance) {
+    ContentVersion ofInstance(ServiceInstance instance) {
         long id = add(add(INSTANCE, instance.member().name()), instance.id());
         return row(id, Objects.hash(instance.definition(), instance.address()), instance.written());
     }
 
-    Version ofCheck(CheckRow check, String definition) {
+    ContentVersion ofCheck(CheckRow check, String definition) {
         CheckState state = check.state();
         long id = add(add(check.isPresumed() ? PRESUMED_CHECK : CHECK, check.node()), state.id());
         return row(
                 id, Objects.hash(state.status().ordinal(), state.output(), state.notes(), definition), check.written());
     }
 
-    Version ofResult(long hash, Instant written) {
+    ContentVersion ofResult(long hash, Instant written) {
         return numbering.result(query, hash, written);
     }
 
-    private Version row(long id, int content, Instant written) {
+    private ContentVersion row(long id, int content, Instant written) {
         return numbering.row(id, add(add(content, written.getEpochSecond()), written.getNano()), written);
     }
 }

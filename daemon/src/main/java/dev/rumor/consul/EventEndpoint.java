@@ -4,9 +4,9 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.PortableNumbering;
-import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.List;
@@ -94,6 +94,6 @@ final class EventEndpoint {
         });
         long index = events.isEmpty() ? 1 : events.getLast().index();
         return new BlockingQueries.Reading(
-                QueryResult.json(body, new Version(index, index, index)), () -> recent.awaitChange(all));
+                QueryResult.json(body, new ContentVersion(index, index, index)), () -> recent.awaitChange(all));
     }
 }

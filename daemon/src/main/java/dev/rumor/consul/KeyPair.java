@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
 import dev.rumor.consul.index.ContentHash;
-import dev.rumor.consul.index.Version;
+import dev.rumor.consul.index.ContentVersion;
 import java.io.IOException;
 import java.time.Instant;
 
@@ -27,7 +27,7 @@ record KeyPair(String key, byte[] value, long flags, Instant written, long hash)
         return new KeyPair(key, new byte[0], flags, written, hash);
     }
 
-    void write(JsonGenerator json, Version version) throws IOException {
+    void write(JsonGenerator json, ContentVersion version) throws IOException {
         json.writeStartObject();
         json.writeNumberField("LockIndex", 0);
         json.writeStringField("Key", key);

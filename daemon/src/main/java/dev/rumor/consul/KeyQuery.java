@@ -7,9 +7,9 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consul.BlockingQueries.Reading;
 import dev.rumor.consul.index.ContentHash;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
-import dev.rumor.consul.index.Version;
 import dev.rumor.http.Worker;
 import java.io.IOException;
 import java.time.Instant;
@@ -107,7 +107,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
             return QueryResult.notFound(keys.versionOfMissing(key));
         }
         KeyPair pair = KeyPair.of(found.get());
-        Version version = keys.versionOf(pair);
+        ContentVersion version = keys.versionOf(pair);
         if (form == Form.RAW) {
             return new QueryResult(200, ConsulDialect.TEXT, pair.value(), version);
         }

@@ -2,10 +2,10 @@ package dev.rumor.consul;
 
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
 import dev.rumor.consul.index.Numbering;
-import dev.rumor.consul.index.Version;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,11 +28,11 @@ record NumberedKeys(KeyView view, Numbering numbering) {
         });
     }
 
-    Version versionOf(KeyPair pair) {
+    ContentVersion versionOf(KeyPair pair) {
         return numbering.key(pair.key(), pair.hash(), pair.written());
     }
 
-    Version versionOfMissing(String key) {
+    ContentVersion versionOfMissing(String key) {
         return numbering.key(key, Numbering.ABSENT, Instant.EPOCH);
     }
 }

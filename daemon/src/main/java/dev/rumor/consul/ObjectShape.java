@@ -4,7 +4,7 @@ import static dev.rumor.consul.JsonShape.TEXT;
 import static dev.rumor.consul.JsonShape.TEXT_MAP;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rumor.consul.index.Version;
+import dev.rumor.consul.index.ContentVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,9 +75,9 @@ final class ObjectShape<T> implements JsonShape<T> {
         return selector(name, TEXT_MAP, getter);
     }
 
-    ObjectShape<T> indexes(Function<T, Version> getter) {
+    ObjectShape<T> indexes(Function<T, ContentVersion> getter) {
         writers.add((json, value) -> {
-            Version version = getter.apply(value);
+            ContentVersion version = getter.apply(value);
             json.writeNumberField("CreateIndex", version.created());
             json.writeNumberField("ModifyIndex", version.modified());
         });

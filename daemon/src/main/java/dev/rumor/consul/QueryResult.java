@@ -1,17 +1,17 @@
 package dev.rumor.consul;
 
-import dev.rumor.consul.index.Version;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.http.ApiResponse;
 import java.util.Map;
 
 /// The encoded result of a read. Many clients can share it.
-record QueryResult(int status, String type, byte[] body, Version version) {
+record QueryResult(int status, String type, byte[] body, ContentVersion version) {
 
-    static QueryResult json(byte[] body, Version version) {
+    static QueryResult json(byte[] body, ContentVersion version) {
         return new QueryResult(200, ApiResponse.JSON, body, version);
     }
 
-    static QueryResult notFound(Version version) {
+    static QueryResult notFound(ContentVersion version) {
         return new QueryResult(404, ConsulDialect.TEXT, new byte[0], version);
     }
 

@@ -9,8 +9,8 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.Indexes;
-import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class Transaction {
     /// The number of keys that one record changes at most.
     static final int MAX_CHANGES = 4096;
 
-    private record Result(KeyPair pair, Version version) {}
+    private record Result(KeyPair pair, ContentVersion version) {}
 
     private final NumberedKeys keys;
     private final Indexes indexes;
@@ -45,7 +45,7 @@ final class Transaction {
 
     private final Set<String> checkedKeys = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
-    private final Map<String, Version> written = new HashMap<>();
+    private final Map<String, ContentVersion> written = new HashMap<>();
     private final Map<Integer, String> errors = new TreeMap<>();
     private int position;
 
@@ -121,8 +121,8 @@ final class Transaction {
                 .has(versionOf(pair));
     }
 
-    private Version versionOf(KeyPair pair) {
-        Version own = written.get(pair.key());
+    private ContentVersion versionOf(KeyPair pair) {
+        ContentVersion own = written.get(pair.key());
         return own == null ? keys.versionOf(pair) : own;
     }
 
@@ -132,7 +132,7 @@ final class Transaction {
 
     /// With the index 0, `cas` creates the key.
     private void addMissing(String key) {
-        results.add(new Result(KeyPair.of(key, new byte[0], 0, Instant.EPOCH), Version.NONE));
+        results.add(new Result(KeyPair.of(key, new byte[0], 0, Instant.EPOCH), ContentVersion.NONE));
     }
 
     private void fail(String format, String subject) {

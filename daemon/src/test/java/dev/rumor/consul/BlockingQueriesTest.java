@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Principal;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
-import dev.rumor.consul.index.Version;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -37,14 +37,14 @@ class BlockingQueriesTest {
                 new byte[0],
                 new Client(rights, true, ""),
                 new CompletableFuture<>());
-        indexes.issued().answer(indexes.issued().find(IndexKind.COUNTED, 0, 0), new Version(7, 7, 7));
+        indexes.issued().answer(indexes.issued().find(IndexKind.COUNTED, 0, 0), new ContentVersion(7, 7, 7));
         ApiResponse response = queries.answer(new ConsulRequest("/kv/**", http, null), new BlockingQueries.Query() {
             @Override
             public CompletableFuture<BlockingQueries.Reading> read(IndexKind kind) {
                 reads++;
                 change = new CompletableFuture<>();
-                return CompletableFuture.completedFuture(
-                        new BlockingQueries.Reading(QueryResult.notFound(new Version(index, 7, index)), () -> change));
+                return CompletableFuture.completedFuture(new BlockingQueries.Reading(
+                        QueryResult.notFound(new ContentVersion(index, 7, index)), () -> change));
             }
 
             @Override

@@ -2,7 +2,7 @@ package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.consul.index.Version;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.http.Worker;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,10 @@ class ResultCacheTest {
     private final ResultCache cache = new ResultCache(25_000);
 
     private QueryResult get(String key, Object source, int bytes) {
-        return cache.get(key, source, () -> Worker.RESPONSES.run(() -> QueryResult.json(new byte[bytes], Version.NONE)))
+        return cache.get(
+                        key,
+                        source,
+                        () -> Worker.RESPONSES.run(() -> QueryResult.json(new byte[bytes], ContentVersion.NONE)))
                 .join();
     }
 

@@ -44,23 +44,23 @@ final class CountedNumbering implements Numbering {
     }
 
     @Override
-    public Version key(String key, long hash, Instant written) {
+    public ContentVersion key(String key, long hash, Instant written) {
         return observe(key, hash, 0);
     }
 
     @Override
-    public Version row(long id, long hash, Instant written) {
+    public ContentVersion row(long id, long hash, Instant written) {
         return observe(id, hash, 0);
     }
 
     @Override
-    public Version result(long query, long hash, Instant written) {
+    public ContentVersion result(long query, long hash, Instant written) {
         added = 0;
         return observe(query, hash, highest);
     }
 
-    private Version observe(Object id, long hash, long atLeast) {
-        Version version;
+    private ContentVersion observe(Object id, long hash, long atLeast) {
+        ContentVersion version;
         synchronized (table) {
             version = table.get(id);
             boolean isFromLaterSnapshot = version != null && number != 0 && version.modified() > number;
@@ -77,16 +77,16 @@ final class CountedNumbering implements Numbering {
         return shown(version);
     }
 
-    private static Version changed(@Nullable Version old, long hash, long number) {
-        return new Version(
+    private static ContentVersion changed(@Nullable ContentVersion old, long hash, long number) {
+        return new ContentVersion(
                 hash, old == null || old.hash() == ABSENT ? number : Math.min(old.created(), number), number);
     }
 
     /// Indexes begin again at 1 instead of leaving the range of 32-bit integers.
-    private static Version shown(Version version) {
+    private static ContentVersion shown(ContentVersion version) {
         return version.modified() <= IndexKind.MAX_COUNTED
                 ? version
-                : new Version(
+                : new ContentVersion(
                         version.hash(),
                         (version.created() - 1) % IndexKind.MAX_COUNTED + 1,
                         (version.modified() - 1) % IndexKind.MAX_COUNTED + 1);
@@ -100,8 +100,8 @@ final class CountedNumbering implements Numbering {
     }
 
     @Override
-    public Version write(String key, long hash, Instant written) {
-        Version old = table.get(key);
+    public ContentVersion write(String key, long hash, Instant written) {
+        ContentVersion old = table.get(key);
         if (writeNumber == 0) {
             writeNumber = table.numberOfWrite();
         }
@@ -110,9 +110,9 @@ final class CountedNumbering implements Numbering {
 
     /// If a result with a higher number lacks the value, the next read must give the value a still higher one.
     @Override
-    public void stored(String key, Version version) {
+    public void stored(String key, ContentVersion version) {
         synchronized (table) {
-            Version old = table.get(key);
+            ContentVersion old = table.get(key);
             if (table.counter() == writeNumber && (old == null || old.hash() != version.hash())) {
                 table.put(key, changed(old, version.hash(), writeNumber));
             }

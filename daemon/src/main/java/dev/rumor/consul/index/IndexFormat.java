@@ -37,8 +37,8 @@ final class IndexFormat {
         DataOutputStream out = new DataOutputStream(checked);
         out.writeByte(FORMAT);
         out.writeLong(content.counter());
-        for (Map.Entry<Object, Version> each : content.versions()) {
-            Version version = each.getValue();
+        for (Map.Entry<Object, ContentVersion> each : content.versions()) {
+            ContentVersion version = each.getValue();
             if (isFinal || version.hash() != Numbering.ABSENT) {
                 out.writeBoolean(true);
                 out.writeBoolean(each.getKey() instanceof String);
@@ -65,18 +65,18 @@ final class IndexFormat {
     }
 
     /// @param counter from [#readCounter]. If the versions were saved at another one, later ones may have been served
-    static List<Map.Entry<Object, Version>> readVersions(InputStream file, long counter, long maxBytes)
+    static List<Map.Entry<Object, ContentVersion>> readVersions(InputStream file, long counter, long maxBytes)
             throws IOException {
         CheckedInputStream checked = new CheckedInputStream(file, new CRC32C());
         DataInputStream in = new DataInputStream(checked);
         require(in.readByte() == FORMAT);
         boolean isCurrent = in.readLong() == counter;
-        List<Map.Entry<Object, Version>> versions = new ArrayList<>();
+        List<Map.Entry<Object, ContentVersion>> versions = new ArrayList<>();
         long room = maxBytes;
         while (in.readBoolean()) {
             Object id = in.readBoolean() ? in.readUTF() : in.readLong();
             long hash = in.readLong();
-            Version version = new Version(isCurrent ? hash : UNKNOWN, in.readLong(), in.readLong());
+            ContentVersion version = new ContentVersion(isCurrent ? hash : UNKNOWN, in.readLong(), in.readLong());
             room -= IndexTable.size(id);
             if (room >= 0 && version.modified() <= counter) {
                 versions.add(Map.entry(id, version));

@@ -19,14 +19,14 @@ public enum IndexKind {
     /// A longer step makes equal indexes on two daemons less likely, and exhausts the range sooner.
     private static final int MAX_STEP = 64;
 
-    boolean identifies(long known, Version version) {
+    boolean identifies(long known, ContentVersion version) {
         return this == PORTABLE
                 ? known != 0 && fingerprint(known) == fingerprint(version.hash())
                 : known == version.modified();
     }
 
     /// The index for a client that lacks this version. If no higher index exists, the lower one makes it start again.
-    long after(long known, Version version) {
+    long after(long known, ContentVersion version) {
         long own = version.modified();
         return switch (this) {
             case EXACT -> own;

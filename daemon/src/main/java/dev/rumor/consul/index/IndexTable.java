@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The table forgets the least recently read versions. This is safe: an unknown version counts as changed.
 final class IndexTable {
 
-    record Content(long counter, List<Map.Entry<Object, Version>> versions) {}
+    record Content(long counter, List<Map.Entry<Object, ContentVersion>> versions) {}
 
     private record Numbered(long snapshot, long number) {}
 
@@ -22,7 +22,7 @@ final class IndexTable {
     private static final int KEY_BYTES = 192;
 
     private final long maxBytes;
-    private final LinkedHashMap<Object, Version> versions = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Object, ContentVersion> versions = new LinkedHashMap<>(16, 0.75f, true);
     private final TreeSet<String> keysWithValue = new TreeSet<>();
     private final Map<Indexes.Source, Numbered> latest = new EnumMap<>(Indexes.Source.class);
     private long bytes;
@@ -51,12 +51,12 @@ final class IndexTable {
         return ++counter;
     }
 
-    synchronized @Nullable Version get(Object id) {
+    synchronized @Nullable ContentVersion get(Object id) {
         return versions.get(id);
     }
 
-    synchronized void put(Object id, Version version) {
-        Version old = versions.put(id, version);
+    synchronized void put(Object id, ContentVersion version) {
+        ContentVersion old = versions.put(id, version);
         bytes += old == null ? size(id) : 0;
         creations += old == null || old.created() != version.created() ? 1 : 0;
         if (id instanceof String key) {

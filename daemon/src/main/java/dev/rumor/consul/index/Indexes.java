@@ -30,7 +30,7 @@ public final class Indexes implements AutoCloseable {
         file = directory.map(path -> new IndexFile(path, log));
         IndexTable.Content saved = file.flatMap(IndexFile::load).orElseGet(Indexes::empty);
         table = new IndexTable(saved, MAX_TABLE_BYTES);
-        for (Map.Entry<Object, Version> each : saved.versions()) {
+        for (Map.Entry<Object, ContentVersion> each : saved.versions()) {
             if (each.getKey() instanceof Long query) {
                 issued.add(query, each.getValue());
             }

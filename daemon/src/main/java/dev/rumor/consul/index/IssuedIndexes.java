@@ -15,17 +15,17 @@ public final class IssuedIndexes {
     /// @param isOwn whether the index was not raised, so that the client can compare it with those of the rows
     public record Position(IndexKind kind, long query, long known, OptionalLong hash, boolean isOwn) {
 
-        public boolean has(Version version) {
+        public boolean has(ContentVersion version) {
             return hash.isPresent() ? hash.getAsLong() == version.hash() : kind.identifies(known, version);
         }
 
         /// For a client that has this version.
-        public Position at(Version version) {
+        public Position at(ContentVersion version) {
             return new Position(kind, query, known, OptionalLong.of(version.hash()), known == version.modified());
         }
 
         /// Whether the index needs to be raised, although the client may have this version from another daemon.
-        public boolean isAheadOf(Version version) {
+        public boolean isAheadOf(ContentVersion version) {
             return Long.compareUnsigned(known, version.modified()) > 0;
         }
     }
@@ -62,7 +62,7 @@ public final class IssuedIndexes {
                 hash != null && ofRaised == null);
     }
 
-    public synchronized Answer answer(Position client, Version version) {
+    public synchronized Answer answer(Position client, ContentVersion version) {
         IndexKind kind = client.kind();
         long known = client.known();
         boolean isCounted = kind == IndexKind.COUNTED;
@@ -89,12 +89,12 @@ public final class IssuedIndexes {
                 Math.clamp(known + 1, index, IndexKind.MAX_COUNTED));
     }
 
-    private boolean standsForAnother(long query, long index, Version version) {
+    private boolean standsForAnother(long query, long index, ContentVersion version) {
         return find(IndexKind.COUNTED, query, index).hash().orElse(version.hash()) != version.hash();
     }
 
     /// For an index that a transaction or an earlier process has sent.
-    public synchronized void add(long query, Version version) {
+    public synchronized void add(long query, ContentVersion version) {
         remember(own, new Issue(query, version.modified()), version.hash());
     }
 

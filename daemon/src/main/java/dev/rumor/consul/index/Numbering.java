@@ -9,23 +9,23 @@ public interface Numbering {
     /// The hash of a key that has no value.
     long ABSENT = 0;
 
-    Version key(String key, long hash, Instant written);
+    ContentVersion key(String key, long hash, Instant written);
 
     /// A node, an instance or a check.
-    Version row(long id, long hash, Instant written);
+    ContentVersion row(long id, long hash, Instant written);
 
     /// A list. Call it after numbering its keys or rows.
     ///
     /// @param query differs for requests that can get different results at the same moment
-    Version result(long query, long hash, Instant written);
+    ContentVersion result(long query, long hash, Instant written);
 
     /// A value that a transaction is about to store.
-    default Version write(String key, long hash, Instant written) {
+    default ContentVersion write(String key, long hash, Instant written) {
         return key(key, hash, written);
     }
 
     /// The transaction has stored the value of a [#write].
-    default void stored(String key, Version version) {}
+    default void stored(String key, ContentVersion version) {}
 
     /// Notes the deleted keys after the [#result] for a prefix. A key that returns with its old value must get a
     /// new index.

@@ -27,18 +27,18 @@ public enum PortableNumbering implements Numbering {
     }
 
     @Override
-    public Version key(String key, long hash, Instant written) {
+    public ContentVersion key(String key, long hash, Instant written) {
         return row(0, hash, written);
     }
 
     @Override
-    public Version row(long id, long hash, Instant written) {
+    public ContentVersion row(long id, long hash, Instant written) {
         long index = index(Math.clamp(written.getEpochSecond() - EPOCH_SECOND, 1, MAX_TIME), hash);
-        return new Version(hash, index, index);
+        return new ContentVersion(hash, index, index);
     }
 
     @Override
-    public Version result(long query, long hash, Instant written) {
+    public ContentVersion result(long query, long hash, Instant written) {
         return row(query, hash, written);
     }
 }

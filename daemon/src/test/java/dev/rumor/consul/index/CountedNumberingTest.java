@@ -17,7 +17,7 @@ class CountedNumberingTest {
         return new CountedNumbering(table, Indexes.Source.KEYS, snapshot);
     }
 
-    private IssuedIndexes.Answer answer(long known, Version version) {
+    private IssuedIndexes.Answer answer(long known, ContentVersion version) {
         return issued.answer(issued.find(IndexKind.COUNTED, 1, known), version);
     }
 
@@ -37,7 +37,7 @@ class CountedNumberingTest {
     void aSlowListGetsALowerIndexThanTheChangesThatItLacks() {
         Numbering slow = at(1);
         slow.detach();
-        Version changed = at(2).key("a", 8, EPOCH);
+        ContentVersion changed = at(2).key("a", 8, EPOCH);
         slow.key("a", 7, EPOCH);
         assertThat(slow.result(1, 7, EPOCH).modified()).isLessThan(changed.modified());
         assertThat(at(2).key("a", 8, EPOCH)).isEqualTo(changed);
@@ -47,7 +47,7 @@ class CountedNumberingTest {
     void aWriteGetsAHigherIndexThanAResultThatHasOvertakenIt() {
         Numbering transaction = at(1);
         transaction.detach();
-        Version promised = transaction.write("a", 7, EPOCH);
+        ContentVersion promised = transaction.write("a", 7, EPOCH);
         long withoutIt = at(1).result(1, 0, EPOCH).modified();
         transaction.stored("a", promised);
         assertThat(at(2).key("a", 7, EPOCH).modified()).isGreaterThan(withoutIt);
@@ -58,7 +58,7 @@ class CountedNumberingTest {
         for (int k = 0; k < 10_000; k++) {
             at(1).key("earlier" + k, 7, EPOCH);
         }
-        Version watched = at(1).key("watched", 7, EPOCH);
+        ContentVersion watched = at(1).key("watched", 7, EPOCH);
         Numbering export = at(2);
         for (int k = 0; k < 20_000; k++) {
             export.key("k" + k, 7, EPOCH);
@@ -72,7 +72,7 @@ class CountedNumberingTest {
         long last = answer(0, at(0).key("a", 7, EPOCH)).index();
         at(1).detach();
         at(2).detach();
-        Version next = at(3).key("a", 8, EPOCH);
+        ContentVersion next = at(3).key("a", 8, EPOCH);
         IssuedIndexes.Answer answer = answer(last, next);
         assertThat(answer.index()).isEqualTo(1);
         assertThat(answer.ofRow(next.modified())).isEqualTo(last + 1);
@@ -83,7 +83,7 @@ class CountedNumberingTest {
         Map<Long, Long> results = new HashMap<>();
         long[] clients = {150, 151, 152, 153, 300, 301};
         for (long hash = 1; hash < 500; hash++) {
-            Version version = at(hash).key("a", hash, EPOCH);
+            ContentVersion version = at(hash).key("a", hash, EPOCH);
             long plain = answer(0, version).index();
             assertThat(results.computeIfAbsent(plain, _ -> version.hash())).isEqualTo(hash);
             int turn = (int) (hash % 100);

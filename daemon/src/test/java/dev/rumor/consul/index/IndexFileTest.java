@@ -25,7 +25,7 @@ class IndexFileTest {
         return new Indexes(Optional.of(path), false, NOPLogger.NOP_LOGGER);
     }
 
-    private static Version read(Indexes indexes, long hash) {
+    private static ContentVersion read(Indexes indexes, long hash) {
         return indexes.numbering(IndexKind.COUNTED, Indexes.Source.KEYS, hash).key("ü", hash, Instant.EPOCH);
     }
 
@@ -35,8 +35,8 @@ class IndexFileTest {
 
     @Test
     void afterACrashAnEarlierValueGetsAHigherIndexAndKeepsItsCreation(@TempDir Path crashed) throws IOException {
-        Version first;
-        Version last;
+        ContentVersion first;
+        ContentVersion last;
         try (Indexes indexes = open(directory)) {
             first = read(indexes, 7);
             await().until(() ->
@@ -58,7 +58,7 @@ class IndexFileTest {
 
     @Test
     void damageLosesOnlyItsPartOfTheFile() throws IOException {
-        Version version;
+        ContentVersion version;
         try (Indexes indexes = open(directory)) {
             version = read(indexes, 7);
         }

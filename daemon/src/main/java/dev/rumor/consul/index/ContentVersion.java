@@ -5,7 +5,7 @@ package dev.rumor.consul.index;
 /// @param hash of the content
 /// @param created the `CreateIndex`
 /// @param modified the `ModifyIndex`, or the header of a result
-public record Version(long hash, long created, long modified) {
+public record ContentVersion(long hash, long created, long modified) {
 
-    public static final Version NONE = new Version(0, 0, 0);
+    public static final ContentVersion NONE = new ContentVersion(0, 0, 0);
 }
