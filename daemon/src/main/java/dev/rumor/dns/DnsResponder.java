@@ -26,15 +26,14 @@ final class DnsResponder {
     }
 
     private final Zone zone;
-    private final HostAddresses hosts;
+    private final HostCache hosts;
     private final Supplier<Optional<Catalog>> catalog;
     private final Executor loop;
     private final DnsCounters counters;
     private int waiting;
 
     /// @param catalog is empty while the node is not ready
-    DnsResponder(
-            Zone zone, HostAddresses hosts, Supplier<Optional<Catalog>> catalog, Executor loop, DnsCounters counters) {
+    DnsResponder(Zone zone, HostCache hosts, Supplier<Optional<Catalog>> catalog, Executor loop, DnsCounters counters) {
         this.zone = zone;
         this.hosts = hosts;
         this.catalog = catalog;

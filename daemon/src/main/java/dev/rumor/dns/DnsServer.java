@@ -55,7 +55,7 @@ public final class DnsServer implements AutoCloseable {
             new DefaultThreadFactory("rumor-dns", true),
             EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     private final DnsCounters counters = new DnsCounters();
-    private final HostAddresses hosts;
+    private final HostCache hosts;
     private final Address address;
     private volatile Supplier<Optional<Catalog>> catalog = Optional::empty;
 
@@ -69,11 +69,11 @@ public final class DnsServer implements AutoCloseable {
                 requested,
                 datacenter,
                 preferredZone,
-                new HostAddresses(SystemResolver::resolve, HostAddresses.Patience.DEFAULT, System::nanoTime, log),
+                new HostCache(SystemResolver::resolve, HostCache.Patience.DEFAULT, System::nanoTime, log),
                 log);
     }
 
-    DnsServer(Address requested, String datacenter, Optional<String> preferredZone, HostAddresses hosts, Logger log)
+    DnsServer(Address requested, String datacenter, Optional<String> preferredZone, HostCache hosts, Logger log)
             throws IOException {
         this.hosts = hosts;
         try {

@@ -25,8 +25,8 @@ final class HostExpansion {
 
     private final Zone zone;
     private final Catalog catalog;
-    private final HostAddresses hosts;
-    private final List<HostAddresses.Host> awaited = new ArrayList<>();
+    private final HostCache hosts;
+    private final List<HostCache.Host> awaited = new ArrayList<>();
 
     /// The answers for names in the own domains. A name that is being followed has a failure, which ends a cycle.
     private final Map<String, ZoneAnswer> followed = new HashMap<>();
@@ -34,7 +34,7 @@ final class HostExpansion {
     private int depth;
     private boolean isForTarget;
 
-    HostExpansion(Zone zone, Catalog catalog, HostAddresses hosts) {
+    HostExpansion(Zone zone, Catalog catalog, HostCache hosts) {
         this.zone = zone;
         this.catalog = catalog;
         this.hosts = hosts;
@@ -113,14 +113,14 @@ final class HostExpansion {
         if (Zone.contains(name)) {
             return follow(name, type);
         }
-        HostAddresses.Host host = hosts.use(name, catalog.self().address());
+        HostCache.Host host = hosts.use(name, catalog.self().address());
         if (isTarget) {
             host.markAsTarget();
         }
         if (!host.isRecent()) {
             awaited.add(host);
         }
-        HostAddresses.Known known = host.known();
+        HostCache.Known known = host.known();
         if (known.addresses().isEmpty()) {
             return known.isCertain() ? ZoneAnswer.nothing(false, "") : ZoneAnswer.UNKNOWN;
         }
@@ -141,7 +141,7 @@ final class HostExpansion {
     /// Answers for a name of another domain, because some clients ignore the additional section and ask for the target
     /// of an SRV record. Such a query starts no lookup.
     ZoneAnswer target(String name, DnsRecordType type) {
-        HostAddresses.Host host = hosts.target(name).orElse(null);
+        HostCache.Host host = hosts.target(name).orElse(null);
         if (host == null || !ADDRESS_TYPES.contains(type)) {
             return ZoneAnswer.UNKNOWN;
         } else if (!host.tryToShare()) {

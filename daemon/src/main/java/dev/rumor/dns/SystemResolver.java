@@ -21,7 +21,7 @@ final class SystemResolver {
 
     private SystemResolver() {}
 
-    /// @see HostAddresses.Resolver#resolve
+    /// @see HostCache.Resolver#resolve
     static List<InetAddress> resolve(String name, String ownAddress) throws IOException {
         try {
             return forOtherHosts(name, List.of(InetAddress.getAllByName(name)), ownAddress);

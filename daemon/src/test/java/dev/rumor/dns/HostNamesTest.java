@@ -73,8 +73,8 @@ class HostNamesTest {
         Catalog catalog = SampleCatalog.of(
                 List.of(member),
                 instances.map(each -> SampleCatalog.passing(member, each)).toList());
-        HostAddresses hosts = new HostAddresses(
-                this::resolve, new HostAddresses.Patience(patience, patience), clock::get, NOPLogger.NOP_LOGGER);
+        HostCache hosts = new HostCache(
+                this::resolve, new HostCache.Patience(patience, patience), clock::get, NOPLogger.NOP_LOGGER);
         server = new DnsServer(new Address(listen, 0), "dc1", Optional.empty(), hosts, NOPLogger.NOP_LOGGER);
         server.serve(() -> Optional.of(catalog));
     }
@@ -116,7 +116,7 @@ class HostNamesTest {
                 .containsExactly("a.example. A 192.0.2.7", "a.example. AAAA 2001:db8::7");
         assertThat(ask("a.example", "A")).isEqualTo("192.0.2.7");
         assertThat(ask("other.example", "A")).isEqualTo("SERVFAIL");
-        clock.addAndGet(HostAddresses.RECENT.toNanos());
+        clock.addAndGet(HostCache.RECENT.toNanos());
         assertThat(ask("a.example", "A")).isEqualTo("SERVFAIL");
         assertThat(asked).containsExactly("a.example");
     }
@@ -132,7 +132,7 @@ class HostNamesTest {
         clock.addAndGet(ENDLESS.toNanos());
         assertThat(ask(WEB, "A")).isEqualTo("192.0.2.9");
         upstream.put("b", "");
-        clock.addAndGet(HostAddresses.REFRESH.toNanos());
+        clock.addAndGet(HostCache.REFRESH.toNanos());
         await().until(() -> ask(WEB, "A").equals("b."));
     }
 
@@ -152,7 +152,7 @@ class HostNamesTest {
         serve("b");
         await().until(() -> ask(WEB, "A").equals("192.0.2.8"));
         gate = new CompletableFuture<>();
-        clock.addAndGet(HostAddresses.RECENT.toNanos());
+        clock.addAndGet(HostCache.RECENT.toNanos());
         await().until(() -> ask(WEB, "SRV").equals("1 1 80 b.") && asked.size() == 2);
         assertThat(ask("b", "A")).isEqualTo("SERVFAIL");
         assertThat(ask(WEB, "A")).isEqualTo("192.0.2.8");

@@ -73,9 +73,9 @@ record SampleCatalog(
     }
 
     /// Knows no name, and makes a query wait for this result.
-    static HostAddresses noHosts() {
-        HostAddresses.Patience endless = new HostAddresses.Patience(Duration.ofHours(1), Duration.ofHours(1));
-        return new HostAddresses((_, _) -> List.of(), endless, System::nanoTime, NOPLogger.NOP_LOGGER);
+    static HostCache noHosts() {
+        HostCache.Patience endless = new HostCache.Patience(Duration.ofHours(1), Duration.ofHours(1));
+        return new HostCache((_, _) -> List.of(), endless, System::nanoTime, NOPLogger.NOP_LOGGER);
     }
 
     static Catalog of(List<CatalogMember> members, List<ServiceInstance> all) {

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.cli.formats.Dialect.Rule;
+import dev.rumor.client.cli.formats.ImportDialect.Rule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class DotEnv {
             Pattern.compile("([\\p{L}\\p{N}_.]++)(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
 
     private final String text;
-    private final Dialect dialect;
+    private final ImportDialect dialect;
     private final ValueText values;
     private final Matcher matcher;
     private final Map<String, InputKey> keys = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class DotEnv {
     private int position;
     private int line = 1;
 
-    private DotEnv(String text, Dialect dialect) {
+    private DotEnv(String text, ImportDialect dialect) {
         this.text = text;
         this.dialect = dialect;
         this.values = new ValueText(dialect, "#", dialect.choice(Rule.ESCAPES, "quoted"));
@@ -42,7 +42,7 @@ final class DotEnv {
     }
 
     /// @param text has LF as its only line end
-    static List<InputKey> parse(String text, Dialect dialect) {
+    static List<InputKey> parse(String text, ImportDialect dialect) {
         DotEnv parser = new DotEnv(text, dialect);
         for (; parser.position < text.length(); parser.line++) {
             if (!parser.consume(LINE_END)) {

@@ -25,7 +25,7 @@ final class FormatDetection {
     private FormatDetection() {}
 
     /// @param name the name of the file; empty for standard input
-    static List<InputKey> read(InputStream input, String name, Dialect dialect, Consumer<String> notes)
+    static List<InputKey> read(InputStream input, String name, ImportDialect dialect, Consumer<String> notes)
             throws IOException {
         byte[] head = new byte[HEAD_BYTES];
         int length = input.readNBytes(head, 0, HEAD_BYTES);

@@ -31,7 +31,7 @@ enum ImportFormat {
     }
 
     /// @param notes receives a sentence for each kind of data that is not imported
-    List<InputKey> read(InputStream input, Dialect dialect, Consumer<String> notes) throws IOException {
+    List<InputKey> read(InputStream input, ImportDialect dialect, Consumer<String> notes) throws IOException {
         dialect.checkAppliesTo(name().toLowerCase(Locale.ROOT));
         String text = this == JSONL ? "" : InputText.read(input);
         return switch (this) {

@@ -27,7 +27,7 @@ public final class ImportSource {
 
     private static final String STANDARD_INPUT = "-";
 
-    private final Dialect dialect = new Dialect();
+    private final ImportDialect dialect = new ImportDialect();
     private String path = STANDARD_INPUT;
     private @Nullable ImportFormat format;
     private String prefix = "";

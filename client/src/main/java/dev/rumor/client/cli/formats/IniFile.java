@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.cli.formats.Dialect.Rule;
+import dev.rumor.client.cli.formats.ImportDialect.Rule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +19,20 @@ final class IniFile {
     private static final Pattern NO_CONTENT = Pattern.compile("\\h*+([#;].*)?", Pattern.DOTALL);
 
     private final List<String> lines;
-    private final Dialect dialect;
+    private final ImportDialect dialect;
     private final ValueText values;
 
     /// The number of lines that were read.
     private int line;
 
-    private IniFile(String text, Dialect dialect) {
+    private IniFile(String text, ImportDialect dialect) {
         this.lines = text.lines().toList();
         this.dialect = dialect;
         // A backslash in an INI file is usually a part of a Windows path.
         this.values = new ValueText(dialect, "#;", dialect.choice(Rule.ESCAPES, "none"));
     }
 
-    static List<InputKey> parse(String text, Dialect dialect) {
+    static List<InputKey> parse(String text, ImportDialect dialect) {
         IniFile file = new IniFile(text, dialect);
         Map<String, InputKey> keys = new LinkedHashMap<>();
         String prefix = "";
@@ -64,6 +64,9 @@ final class IniFile {
             return InputKey.set(prefix + flag.group(1), "", firstLine);
         } else if (!entry.matches()) {
             throw InputKey.error(line, "expected [section] or name = value");
+        }
+        if (entry.group(1).contains("\u00a0") || entry.group(2).stripLeading().startsWith("\u00a0")) {
+            throw InputKey.error(line, "a no-break space (U+00A0) would be stored as text: use a space, or quotes");
         }
         StringBuilder value = new StringBuilder(value(entry.group(2)));
         boolean isBlock = value.isEmpty();

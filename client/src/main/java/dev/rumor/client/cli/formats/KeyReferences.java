@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.cli.formats.Dialect.Rule;
+import dev.rumor.client.cli.formats.ImportDialect.Rule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,14 @@ final class KeyReferences {
     private final Map<String, String> expanded = new HashMap<>();
     private final ReferenceBudget budget = new ReferenceBudget();
     private final ImportFormat format;
-    private final Dialect dialect;
+    private final ImportDialect dialect;
 
-    private KeyReferences(ImportFormat format, Dialect dialect) {
+    private KeyReferences(ImportFormat format, ImportDialect dialect) {
         this.format = format;
         this.dialect = dialect;
     }
 
-    static List<InputKey> apply(List<InputKey> keys, ImportFormat format, Dialect dialect) {
+    static List<InputKey> apply(List<InputKey> keys, ImportFormat format, ImportDialect dialect) {
         KeyReferences references = new KeyReferences(format, dialect);
         keys.forEach(each -> references.byName.put(each.dottedKey(), each));
         if (dialect.is(Rule.REFERENCES, "expand")) {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.NullMarked;
 final class NestedKeys {
 
     private final Map<String, InputKey> keys = new LinkedHashMap<>();
-    private final Dialect dialect;
+    private final ImportDialect dialect;
 
-    private NestedKeys(Dialect dialect) {
+    private NestedKeys(ImportDialect dialect) {
         this.dialect = dialect;
     }
 
-    static List<InputKey> of(List<DocumentNode> documents, Dialect dialect) {
+    static List<InputKey> of(List<DocumentNode> documents, ImportDialect dialect) {
         if (documents.isEmpty()) {
             return List.of();
         }

@@ -34,7 +34,7 @@ final class Profiles {
         return names;
     }
 
-    static List<InputKey> ofYaml(List<DocumentNode> nodes, Dialect dialect) {
+    static List<InputKey> ofYaml(List<DocumentNode> nodes, ImportDialect dialect) {
         List<List<InputKey>> documents = nodes.stream()
                 .map(each -> NestedKeys.of(List.of(each), dialect))
                 .toList();
@@ -48,7 +48,7 @@ final class Profiles {
         return documents.isEmpty() ? List.of() : documents.get(0);
     }
 
-    static void warnOfMerging(List<List<InputKey>> documents, Dialect dialect) {
+    static void warnOfMerging(List<List<InputKey>> documents, ImportDialect dialect) {
         String text = "all documents are merged, and the last value counts; " + advice(documents);
         documents.stream()
                 .filter(each -> !each.isEmpty())
@@ -76,7 +76,8 @@ final class Profiles {
     /// A later document overrides values, and replaces whole lists such as `hosts[0]`.
     ///
     /// @param identity is equal for the spellings of one key. The first spelling remains
-    static List<InputKey> select(List<List<InputKey>> documents, Function<InputKey, String> identity, Dialect dialect) {
+    static List<InputKey> select(
+            List<List<InputKey>> documents, Function<InputKey, String> identity, ImportDialect dialect) {
         Set<String> known = names(documents);
         for (String name : dialect.profiles()) {
             if (!known.contains(name)) {
@@ -106,7 +107,7 @@ final class Profiles {
         return isSame ? List.of(later.get(0).withKey(earlier.get(0).key())) : later;
     }
 
-    private static boolean isActive(List<InputKey> document, Dialect dialect) {
+    private static boolean isActive(List<InputKey> document, ImportDialect dialect) {
         Optional<InputKey> platform = matching(document, PLATFORM).findFirst();
         platform.ifPresent(each -> dialect.warn(each.line(), "a document for a cloud platform is skipped"));
         List<InputKey> conditions = matching(document, CONDITION).toList();

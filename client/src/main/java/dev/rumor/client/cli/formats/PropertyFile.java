@@ -22,7 +22,7 @@ final class PropertyFile {
     private PropertyFile() {}
 
     /// Returns the keys sorted by name.
-    static List<InputKey> parse(String text, Dialect dialect) throws IOException {
+    static List<InputKey> parse(String text, ImportDialect dialect) throws IOException {
         List<List<InputKey>> documents = documents(text.lines().toList(), dialect);
         List<InputKey> keys;
         if (dialect.profiles().isEmpty()) {
@@ -36,7 +36,7 @@ final class PropertyFile {
         return List.copyOf(sorted.values());
     }
 
-    private static List<List<InputKey>> documents(List<String> lines, Dialect dialect) throws IOException {
+    private static List<List<InputKey>> documents(List<String> lines, ImportDialect dialect) throws IOException {
         List<List<InputKey>> documents = new ArrayList<>();
         Map<String, InputKey> keys = new LinkedHashMap<>();
         for (int k = 0; k < lines.size(); k++) {
@@ -73,7 +73,7 @@ final class PropertyFile {
         return (line.length() - end) % 2 == 1;
     }
 
-    private static Stream<InputKey> entry(String text, int line, Dialect dialect) throws IOException {
+    private static Stream<InputKey> entry(String text, int line, ImportDialect dialect) throws IOException {
         if (dialect.encoding().isEmpty() && text.chars().anyMatch(each -> each > 127)) {
             dialect.warn(
                     line,

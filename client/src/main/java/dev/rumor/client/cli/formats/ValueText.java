@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.cli.formats.Dialect.Rule;
+import dev.rumor.client.cli.formats.ImportDialect.Rule;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param escapes a choice of [Rule#ESCAPES]
 @NullMarked
-record ValueText(Dialect dialect, String commentMarks, String escapes) {
+record ValueText(ImportDialect dialect, String commentMarks, String escapes) {
 
     private static final String ESCAPES = "nrt\"\\$";
     private static final String ESCAPED = "\n\r\t\"\\$";

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.formats;
 
-import dev.rumor.client.cli.formats.Dialect.Rule;
+import dev.rumor.client.cli.formats.ImportDialect.Rule;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -41,7 +41,7 @@ final class YamlScalars {
     private YamlScalars() {}
 
     /// Returns the boolean or number in JSON, or nothing for text.
-    static Optional<String> literal(DocumentNode.Scalar scalar, Dialect dialect) {
+    static Optional<String> literal(DocumentNode.Scalar scalar, ImportDialect dialect) {
         Optional<String> older = read(scalar.text(), VERSION_1_1);
         Optional<String> newer = read(scalar.text(), VERSION_1_2);
         if (older.isPresent() || newer.isPresent()) {

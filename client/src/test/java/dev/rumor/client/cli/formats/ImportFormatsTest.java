@@ -143,6 +143,7 @@ class ImportFormatsTest {
         a.hcl        | a = 1                                | cannot detect the format
         a.toml       | a = 1¶b = text                       | line 2: invalid TOML
         a.ini        | a = 1¶[db                            | line 2: expected [section]
+        a.ini        | a =\u00a01                           | line 1: a no-break space
         a.json --quotes=keep      | {"a": 1}                | --quotes does not apply to json
         a.env --references=expand | A=1¶B=$PATH             | line 2: a reference has no value
         a.env --references=expand | A=¶B=${A:?}             | line 2: a reference has no value

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The options for the rules in which the readers of a format disagree, and the warnings about an input that depends on
 /// such a rule. A warning names lines but no text, because values can be secrets.
 @NullMarked
-final class Dialect {
+final class ImportDialect {
 
     private static final int MAX_LISTED_LINES = 10;
 

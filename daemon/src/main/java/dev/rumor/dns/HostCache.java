@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 
 /// The last known addresses of host names from the catalogue. Only the event loop calls this class, and other threads
 /// run the lookups. A name has at most one lookup at a time, so a resolver that asks this server causes no loop.
-final class HostAddresses implements AutoCloseable {
+final class HostCache implements AutoCloseable {
 
     static final int MAX_NAMES = 10_000;
     static final int MAX_ADDRESSES = 32;
@@ -97,7 +97,7 @@ final class HostAddresses implements AutoCloseable {
     /// The names of a dead domain must not keep all threads busy.
     private final ExecutorService retries = threads(4);
 
-    HostAddresses(Resolver resolver, Patience patience, LongSupplier clock, Logger log) {
+    HostCache(Resolver resolver, Patience patience, LongSupplier clock, Logger log) {
         this.resolver = resolver;
         this.patience = patience;
         this.clock = clock;
