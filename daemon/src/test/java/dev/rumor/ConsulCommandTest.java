@@ -117,6 +117,13 @@ class ConsulCommandTest {
         check().endsWithCode(1).contains("no .json or .hcl file", "client/: ", ".web.hcl: ");
     }
 
+    @Test
+    void theSettingsInMemoryAreBounded() throws IOException {
+        write("a.hcl", "telemetry {}".repeat(30_000));
+        write("b.hcl", "telemetry {}".repeat(30_000));
+        check().endsWithCode(1).contains("b.hcl: the settings of all files have more than 50000 values");
+    }
+
     private ConsulCheck check(String... options) {
         return ConsulCheck.run(directory, Map.of(), options);
     }

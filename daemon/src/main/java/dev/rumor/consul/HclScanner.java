@@ -36,8 +36,8 @@ final class HclScanner {
     /// Skips spaces and comments, and returns the line of the next token.
     int advance() {
         boolean isBlank = true;
-        while (isBlank) {
-            isBlank = take(BLANK);
+        while (isBlank && position < text.length()) {
+            isBlank = " \t\r\n#/".indexOf(text.charAt(position)) >= 0 && take(BLANK);
         }
         if (text.startsWith("/*", position)) {
             throw invalid(line, "the comment has no end");

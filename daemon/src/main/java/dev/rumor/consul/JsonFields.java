@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -215,6 +216,27 @@ public final class JsonFields {
     /// In their order and spelling.
     public List<String> names() {
         return List.copyOf(values.keySet());
+    }
+
+    /// A copy that has only these fields, so that the others need no memory.
+    public JsonFields select(List<String> names) {
+        JsonFields copy = new JsonFields(line);
+        names.forEach(name -> copy.put(name, peek(name, ""), line(name)));
+        return copy;
+    }
+
+    /// The number of values at all levels.
+    public int size() {
+        return size(this);
+    }
+
+    private static int size(Object value) {
+        return switch (value) {
+            case JsonFields object -> size(object.values.values());
+            case Collection<?> all ->
+                1 + all.stream().mapToInt(each -> size(each)).sum();
+            default -> 1;
+        };
     }
 
     /// Whether the field has another value than the zero value of its type.

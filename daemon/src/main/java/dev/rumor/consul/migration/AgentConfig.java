@@ -17,26 +17,43 @@ import java.util.stream.Stream;
 /// A path such as `ports.http` names a nested setting.
 public final class AgentConfig {
 
+    private static final int MAX_VALUES = 50_000;
+    private static final int MAX_FIELDS = 1000;
+
     private final MigrationReport report;
     private final Map<String, JsonFields> files = new LinkedHashMap<>();
     private final Set<String> untranslated = new TreeSet<>();
     private boolean isComplete = true;
+    private int valueCount;
 
     public AgentConfig(MigrationReport report) {
         this.report = report;
     }
 
+    /// @throws IllegalArgumentException if the settings exceed a limit
     public void add(String file, JsonFields fields) {
+        if (fields.names().size() > MAX_FIELDS) {
+            throw new IllegalArgumentException("it has more than " + MAX_FIELDS + " settings");
+        }
+        JsonFields settings = fields.select(settingNames(file, fields));
+        if (valueCount + settings.size() > MAX_VALUES) {
+            throw new IllegalArgumentException("the settings of all files have more than " + MAX_VALUES + " values");
+        }
+        valueCount += settings.size();
+        untranslated.addAll(settings.names());
+        files.put(file, settings);
+    }
+
+    private List<String> settingNames(String file, JsonFields fields) {
+        List<String> names = new ArrayList<>();
         for (String field : fields.names()) {
             try {
-                AgentSettings.identify(fields, field).ifPresent(name -> {
-                    untranslated.add(name);
-                    files.put(file, fields);
-                });
+                AgentSettings.identify(fields, field).ifPresent(names::add);
             } catch (IllegalArgumentException unknown) {
                 addUnreadable(file, unknown);
             }
         }
+        return names;
     }
 
     public void addUnreadable(String file, Exception reason) {
