@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PropertyFile {
 
-    private static final Pattern COMMENT = Pattern.compile("[ \\t\\f]*+([#!]|$)");
+    private static final Pattern COMMENT = Pattern.compile("[ \\t\\f]*+([#!]|\\z)");
     private static final Pattern SEPARATOR = Pattern.compile("[#!]---\\h*+");
 
     private PropertyFile() {}

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.cli.formats.ImportDialect.Rule;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record ValueText(ImportDialect dialect, String commentMarks, String escapes) {
 
+    private static final Pattern SPACE = Pattern.compile("\\h");
     private static final String ESCAPES = "nrt\"\\$";
     private static final String ESCAPED = "\n\r\t\"\\$";
     private static final String SHELL_ESCAPES = "\"\\$`\n";
@@ -31,9 +33,10 @@ record ValueText(ImportDialect dialect, String commentMarks, String escapes) {
         for (int k = 0; k < value.length() && !dialect.is(Rule.INLINE_COMMENTS, "none"); k++) {
             if (commentMarks.indexOf(value.charAt(k)) >= 0) {
                 dialect.dependsOn(Rule.INLINE_COMMENTS, line);
-                boolean isSpaced = k > 0 && (value.charAt(k - 1) == '\t' || Character.isSpaceChar(value.charAt(k - 1)));
+                boolean isSpaced =
+                        k > 0 && SPACE.matcher(value).region(k - 1, k).matches();
                 if (isSpaced || dialect.is(Rule.INLINE_COMMENTS, "all")) {
-                    return value.substring(0, k).strip();
+                    return value.substring(0, isSpaced ? k - 1 : k).strip();
                 }
             }
         }
