@@ -232,6 +232,6 @@ class ExternalServicesIT {
                 .contains("capacity");
         agent.put(REGISTER, onDb("'Check':{'Name':'up','Status':'critical'}"));
         agent.put(DEREGISTER, "{'Node':'db0'}");
-        agent.put(REGISTER, onDb(LEDGER));
+        agent.put(REGISTER, onDb(large));
     }
 }
