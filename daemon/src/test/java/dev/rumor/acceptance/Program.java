@@ -189,7 +189,7 @@ public final class Program implements AutoCloseable {
         return process.info().commandLine().orElse("process " + process.pid());
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 

@@ -1,89 +1,104 @@
 package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.client.ServiceDefinition;
-import dev.rumor.deploy.Checkout;
-import java.io.File;
+import dev.rumor.client.Address;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the application in `compatibility/spring` at node 2, and makes the changes at the other nodes.
+/// Runs the application in `compatibility/spring`.
 @Tag("slow")
 class SpringCloudIT {
 
-    private static final Path APPLICATION = Checkout.ROOT.resolve("compatibility/spring/target");
-
-    private final WebPort web = new WebPort();
-
-    @AutoClose
-    private AgentCluster cluster;
+    private final ExampleApplication application = ExampleApplication.required("spring", "dev.rumor.shop.Shop");
 
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void startCluster() throws IOException {
-        if (!Boolean.parseBoolean(System.getenv("CI"))) {
-            assumeThat(APPLICATION.resolve("classpath"))
-                    .as("-Pslow builds the Spring application")
-                    .exists();
-        }
-        cluster = new AgentCluster(directory);
-    }
-
     @Test
     void theApplicationRegistersRefreshesAndDiscovers() throws IOException {
-        cluster.agent(0).put("kv/config/shop/greeting", "hello");
-        await().until(() -> cluster.rumor(2).get("config/shop/greeting").isPresent());
-        try (ClientProcess shop = startShop()) {
-            shop.eventually(() -> assertThat(web.get("/greeting")).isEqualTo("hello"));
-            shop.eventually(
-                    () -> assertThat(cluster.agent(0).get("health/checks/shop").each("/Status"))
-                            .containsExactly("passing"));
+        try (AgentCluster cluster = new AgentCluster(directory)) {
+            cluster.agent(0).put("kv/config/shop/greeting", "hello");
+            await().until(() -> cluster.rumor(2).get("config/shop/greeting").isPresent());
+            try (ClientProcess shop = startShop(cluster.address(2), "")) {
+                application.awaitPage(shop, "/greeting", "hello");
+                awaitPassing(shop, cluster.agent(0), "");
+                application.assertDiscovery(shop, cluster.rumor(1), "");
+                assertThat(application.web().get("/services")).contains("shop", "warehouse");
 
-            cluster.rumor(1).register(ServiceDefinition.of("warehouse", 8080)).join();
-            shop.eventually(() -> assertThat(web.get("/warehouses")).isEqualTo("[\"http://127.0.0.1:8080\"]"));
-            assertThat(web.get("/services")).contains("shop", "warehouse");
-            cluster.rumor(1).maintenance("warehouse", true, "").join();
-            shop.eventually(() -> assertThat(web.get("/warehouses")).isEqualTo("[]"));
+                cluster.agent(1).put("kv/config/shop/greeting", "grüezi");
+                application.awaitPage(shop, "/greeting", "grüezi");
 
-            cluster.agent(1).put("kv/config/shop/greeting", "grüezi");
-            shop.eventually(() -> assertThat(web.get("/greeting")).isEqualTo("grüezi"));
-
-            shop.program().stop();
-            await().until(() -> cluster.rumor(0).instances("shop").isEmpty());
+                shop.program().stop();
+                await().until(() -> cluster.rumor(0).instances("shop").isEmpty());
+            }
         }
     }
 
-    private ClientProcess startShop() throws IOException {
-        String libraries = Files.readString(APPLICATION.resolve("classpath"));
-        return ClientProcess.start(
+    /// The health indicator of Spring asks the agent without the token.
+    @Test
+    void theApplicationIsHealthyAtASecuredDaemon() throws IOException {
+        Token token = Token.generate("shop", Token.Trust.ofKeys(List.of()));
+        String greeting = "kv/config/shop/greeting?token=" + token.bearer();
+        try (ConsulPort daemon = startSecured(token)) {
+            AgentClient agent = new AgentClient(daemon.node().consulAddress().orElseThrow());
+            await().until(() -> agent.tryPut(greeting, "hello").status() == 200);
+            try (ClientProcess shop = startShop(agent.address(), token.bearer())) {
+                application.awaitPage(shop, "/greeting", "hello");
+                assertThat(application.web().get("/actuator/health/consul")).contains("UP");
+                awaitPassing(shop, agent, token.bearer());
+                application.assertDiscovery(shop, daemon.node().rumor(), "");
+
+                agent.put(greeting, "grüezi");
+                application.awaitPage(shop, "/greeting", "grüezi");
+                assertThat(application.web().get("/actuator/health/consul"))
+                        .contains("UP", "services")
+                        .doesNotContain("shop", "warehouse");
+
+                shop.program().stop();
+                await().until(() -> daemon.node().rumor().instances("shop").isEmpty());
+            }
+        }
+    }
+
+    private ConsulPort startSecured(Token token) throws IOException {
+        String rights = "shop token " + token.id() + "\nshop get config/ set config/ register shop discover *";
+        Path access = Files.writeString(directory.resolve("access"), rights);
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
+        return ConsulPort.start("n0", Map.of("secret-file", secret.toString(), "access-file", access.toString()));
+    }
+
+    private static void awaitPassing(ClientProcess shop, AgentClient agent, String token) {
+        shop.eventually(
+                () -> assertThat(agent.get("health/checks/shop?token=" + token).each("/Status"))
+                        .containsExactly("passing"));
+    }
+
+    /// @param token empty for none
+    private ClientProcess startShop(Address agent, String token) throws IOException {
+        return application.start(
                 directory,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + directory,
-                "--class-path=" + APPLICATION.resolve("classes") + File.pathSeparator + libraries,
-                "dev.rumor.shop.Shop",
-                "--server.address=127.0.0.1",
-                "--server.port=" + web.number(),
+                "server.address=127.0.0.1",
+                "server.port=" + application.web().number(),
+                "management.endpoint.health.show-details=always",
                 // Spring would otherwise wait for its blocked queries when it stops.
-                "--spring.lifecycle.timeout-per-shutdown-phase=100ms",
-                "--spring.cloud.inetutils.ignored-interfaces=.*",
-                "--spring.cloud.consul.host=127.0.0.1",
-                "--spring.cloud.consul.port=" + cluster.address(2).port(),
-                "--spring.cloud.consul.discovery.hostname=127.0.0.1",
-                "--spring.cloud.consul.discovery.health-check-interval=1s",
-                "--spring.cloud.consul.discovery.query-passing=true");
+                "spring.lifecycle.timeout-per-shutdown-phase=100ms",
+                "spring.cloud.inetutils.ignored-interfaces=.*",
+                "spring.cloud.consul.host=127.0.0.1",
+                "spring.cloud.consul.port=" + agent.port(),
+                "spring.cloud.consul.config.acl-token=" + token,
+                "spring.cloud.consul.discovery.acl-token=" + token,
+                "spring.cloud.consul.discovery.hostname=127.0.0.1",
+                "spring.cloud.consul.discovery.health-check-interval=1s",
+                "spring.cloud.consul.discovery.query-passing=true");
     }
 }
