@@ -29,7 +29,8 @@ final class HclScanner {
     private int line = 1;
 
     HclScanner(String text) {
-        this.text = text.replace("\r\n", "\n");
+        // If all lines end with CR, the first comment must not hide the rest of the file.
+        this.text = text.replace(text.contains("\n") ? "\r\n" : "\r", "\n");
         this.matcher = BLANK.matcher(this.text);
     }
 

@@ -45,6 +45,7 @@ class HclReaderTest {
               "checks": [{"ttl": "1h"}, {"ttl": "2h"}, {"ttl": "3h", "notes": "text\\n"}]}, {"name": "web"}]}
             """.getBytes(UTF_8)));
         assertThat(services(parse(SAMPLE))).hasSize(2).isEqualTo(expected);
+        assertThat(services(parse(SAMPLE.replace('\n', '\r')))).isEqualTo(expected);
         assertThat(services(parse("\uFEFF" + SAMPLE.replace("\n", "\r\n")))).isEqualTo(expected);
     }
 
