@@ -183,6 +183,7 @@ final class CheckRunner {
         private String detail = "";
 
         private boolean hasResult;
+        private boolean wasRefused;
         private boolean isOverdue;
         private boolean isStopped;
         private Runnable cancelTimer = () -> {};
@@ -265,9 +266,12 @@ final class CheckRunner {
         private boolean set(Result result, long began) {
             boolean hasOtherStatus = result.status() != shared.status()
                     || !hasResult && shared.output().equals(HealthNotice.NO_RESULT);
+            // The name of a container resolves only after its start, so a refusal is often the second reason.
+            boolean isRefused = result.output().contains(TargetPolicy.OPTION);
             boolean hasFirstReason = result.status() != CheckStatus.PASSING
-                    && (!hasResult || shared.output().isEmpty())
+                    && (!hasResult || shared.output().isEmpty() || isRefused && !wasRefused)
                     && !result.output().equals(shared.output());
+            wasRefused = isRefused || wasRefused && !hasOtherStatus;
             hasResult = true;
             detail = result.detail();
             String output = NoticeItems.transmitted(result.output());

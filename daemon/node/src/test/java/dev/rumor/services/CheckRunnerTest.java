@@ -174,6 +174,17 @@ class CheckRunnerTest {
     }
 
     @Test
+    void aRefusalReplacesAnEarlierReasonOnce() {
+        register(TCP);
+        String refusal = "allow it with --check-networks 10.0.0.0/24";
+        for (String output : List.of("unknown name", refusal, "unknown name", refusal + ",10.0.1.0/24")) {
+            advance(1);
+            attempts.remove().accept(Result.critical(output));
+        }
+        assertThat(changes).map(CheckState::output).containsExactly("unknown name", refusal);
+    }
+
+    @Test
     void aCheckThatHasNeverPassedStoresItsFirstReason() {
         register(TCP);
         for (String reason : List.of("refused", "timed out")) {
