@@ -55,7 +55,8 @@ class OldServicesIT {
             Host older = cluster.addHost("older").start(old);
             Host newer = cluster.addHost("newer");
             newer.start(CURRENT, "--seeds", older.address(), "--services-dir=files", "--check-scripts");
-            cluster.awaitVersion(List.of(older.awaitReady(), newer.awaitReady()), "0.3", List.of(older));
+            cluster.awaitMembers(List.of(older.awaitReady(), newer.awaitReady()));
+            cluster.awaitVersion(List.of(newer), "0.3", List.of(older));
 
             assertRefusesNewerFields(older);
             try (RumorClient client = connect(newer)) {
@@ -70,7 +71,7 @@ class OldServicesIT {
             newer.daemon().stop();
             newer.start(old, "--seeds", older.address()).awaitReady();
             awaitInstances(newer, "shop critical 6");
-            await().until(() -> cluster.get(older, "/v1/services").contains("register the check again"));
+            await().until(() -> cluster.get(newer, "/v1/checks").contains("register the check again"));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.rumor.acceptance.Program;
 import dev.rumor.client.Finding;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -306,6 +307,7 @@ final class OutputNames {
 
     /// Uses the directory of a killed node whose store is missing.
     private void useData() {
+        run("consul check", "consul", "check", "--json", consulDirectory());
         run("data downgrade in use", "data", "downgrade", "--data-dir=n1");
         try (Host lone = new Host(directory, "lone", "--data-dir=lone")) {
             lone.start(release).awaitReady();
@@ -315,6 +317,17 @@ final class OutputNames {
         run("data downgrade", "data", "downgrade", "--json", "--data-dir=lone");
         run("data take-over", "data", "take-over", "--json", "--data-dir=lone");
         run("data new-identity", "data", "new-identity", "other", "--json", "--data-dir=lone");
+    }
+
+    private String consulDirectory() {
+        try {
+            Files.writeString(
+                    Files.createDirectories(directory.resolve("consul.d")).resolve("a.hcl"),
+                    "service { name = \"a\" }");
+            return "consul.d";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Runs a command with `--json`.
