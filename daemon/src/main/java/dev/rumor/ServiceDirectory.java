@@ -15,10 +15,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,8 +62,6 @@ final class ServiceDirectory implements AutoCloseable {
 
     /// Whether the node has once accepted all files. Until then, it can have stored instances whose file is unknown.
     private boolean isComplete;
-
-    private boolean hasStoppedScripts;
 
     /// @throws IOException if a file is invalid. The daemon must not start then: it does not know which of its
     ///     stored instances came from this file
@@ -191,8 +191,8 @@ final class ServiceDirectory implements AutoCloseable {
             warnOfSettings(ServiceFile.merge(accepted).settings());
         } catch (IOException failed) {
             errors.add("no service file was loaded: " + failed.getMessage() + "; the previous services remain");
-            stopScripts(services);
         }
+        services.stopScripts(scriptsWithoutFile());
         if (!isClosed) {
             errors.forEach(log::warn);
         }
@@ -216,7 +216,7 @@ final class ServiceDirectory implements AutoCloseable {
             Map<Path, ServiceFile> next = new TreeMap<>(accepted);
             next.compute(file, (_, _) -> files.get(file));
             try {
-                if (hasStoppedScripts || !next.equals(accepted)) {
+                if (!next.equals(accepted)) {
                     publish(services, next);
                 }
             } catch (IOException e) {
@@ -226,12 +226,13 @@ final class ServiceDirectory implements AutoCloseable {
         return refused;
     }
 
-    /// A script runs only while a file defines it. An incomplete set of files removes no instance.
-    private void stopScripts(Services services) {
-        if (isComplete && accepted.values().stream().anyMatch(ServiceFile::hasScript)) {
-            services.replaceFromFiles(List.of(), List.of(), false);
-            hasStoppedScripts = true;
-        }
+    /// The services of a deleted file remain if the whole directory is missing, or if another file refers to them.
+    private Set<List<String>> scriptsWithoutFile() {
+        Set<List<String>> missing = new HashSet<>();
+        Set<List<String>> present = new HashSet<>();
+        accepted.forEach((file, content) -> (Files.exists(file) ? present : missing).addAll(content.scripts()));
+        missing.removeAll(present);
+        return missing;
     }
 
     private void warnOfSettings(List<String> settings) {
@@ -253,7 +254,6 @@ final class ServiceDirectory implements AutoCloseable {
             throw new IOException(NodeException.of(refused).getMessage(), refused);
         }
         accepted = files;
-        hasStoppedScripts = false;
         isComplete = coversAll;
         log.info(
                 "service files in {}: {}, instances: {}",

@@ -102,9 +102,12 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
         }
     }
 
-    boolean hasScript() {
+    /// The arguments of each script.
+    List<List<String>> scripts() {
         return Stream.concat(checks.stream(), services.stream().flatMap(each -> each.checks().stream()))
-                .anyMatch(each -> each.kind() == CheckDefinition.Kind.SCRIPT);
+                .filter(each -> each.kind() == CheckDefinition.Kind.SCRIPT)
+                .map(CheckDefinition::args)
+                .toList();
     }
 
     private static long memoryOf(Collection<ServiceFile> files) {

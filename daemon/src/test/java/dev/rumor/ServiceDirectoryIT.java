@@ -162,7 +162,17 @@ class ServiceDirectoryIT {
         awaitStatus(node, CheckStatus.PASSING);
     }
 
-    private static void awaitStatus(Rumor node, CheckStatus status) {
+    @Test
+    void aScriptStopsAlthoughAnotherFileKeepsItsService() throws IOException {
+        write("files/a.hcl", "service { name = 'a', check { args = ['true'], interval = '100ms' } }");
+        write("files/b.hcl", "check { name = 'b', service_id = 'a', ttl = '1h', status = 'passing' }");
+        Rumor node = nodes.start("n1", Map.of("services-dir", directory + "/files", "check-scripts", "true"));
+        awaitStatus(node, CheckStatus.PASSING, CheckStatus.PASSING);
+        Files.delete(directory.resolve("files/a.hcl"));
+        awaitStatus(node, CheckStatus.PASSING, CheckStatus.CRITICAL);
+    }
+
+    private static void awaitStatus(Rumor node, CheckStatus... status) {
         Services services = ServiceDirectory.servicesOf(node.host().api());
         await().untilAsserted(() -> assertThat(services.local().join().checks())
                 .extracting(CheckState::status)

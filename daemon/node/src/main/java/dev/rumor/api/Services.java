@@ -6,6 +6,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// The requests of a [Session] about services and health checks. The rules of a session apply.
@@ -61,6 +62,11 @@ public interface Services {
     ///     checks that no call has named then remain, because they can belong to a missing file
     CompletableFuture<Void> replaceFromFiles(
             List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete);
+
+    /// Stops the scripts with these arguments until the next call. Their checks remain, and become critical.
+    ///
+    /// @throws NodeException without the right `admin`
+    void stopScripts(Set<List<String>> scripts);
 
     /// Changes an external node, which belongs to no member. Needs the cluster version 0.4, the right `external` for
     /// the node, and `register` for each service that the change affects.

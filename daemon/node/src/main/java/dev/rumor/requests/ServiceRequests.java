@@ -19,6 +19,7 @@ import dev.rumor.services.LocalServices;
 import dev.rumor.services.PublishedCatalog;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -111,6 +112,12 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
         return whenReady(() -> published()
                 .awaitFirst(client)
                 .thenCompose(_ -> parts.services().external().deregister(client.rights(), node, serviceId, checkId)));
+    }
+
+    @Override
+    public void stopScripts(Set<List<String>> scripts) {
+        Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
+        own().stopScripts(Set.copyOf(scripts));
     }
 
     @Override

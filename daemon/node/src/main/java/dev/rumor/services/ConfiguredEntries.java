@@ -42,6 +42,8 @@ final class ConfiguredEntries {
     /// The arguments of the scripts in the current files.
     private Set<List<String>> scripts = Set.of();
 
+    private Set<List<String>> stoppedScripts = Set.of();
+
     private boolean needsWarning;
     private boolean hasRequestedTags;
     private boolean allowsFiles;
@@ -133,8 +135,8 @@ final class ConfiguredEntries {
                     return false;
                 })
                 .thenApply(done -> {
-                    knownInstances = isComplete ? Set.of() : instanceIds;
-                    knownChecks = isComplete ? Set.of() : checkIds;
+                    knownInstances = instanceIds;
+                    knownChecks = checkIds;
                     return done;
                 });
     }
@@ -147,7 +149,11 @@ final class ConfiguredEntries {
     }
 
     boolean hasScript(List<String> args) {
-        return scripts.contains(args);
+        return scripts.contains(args) && !stoppedScripts.contains(args);
+    }
+
+    void stopScripts(Set<List<String>> stopped) {
+        stoppedScripts = stopped;
     }
 
     private CompletableFuture<Boolean> writeFiles() {

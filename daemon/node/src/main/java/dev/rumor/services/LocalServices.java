@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -222,6 +223,10 @@ public final class LocalServices {
                     .replaceFiles(services, checks, isComplete)
                     .thenRun(() -> registered.forEach(Runnable::run));
         });
+    }
+
+    public void stopScripts(Set<List<String>> scripts) {
+        executor.execute(() -> configured.stopScripts(scripts));
     }
 
     public CompletableFuture<Services.Local> list(Rights rights) {
