@@ -135,6 +135,12 @@ final class CheckRunner {
     /// The state with the latest result.
     CheckState latest(Check stored) {
         Running check = running.get(stored.id());
+        return (check == null ? stored : check.latest).state();
+    }
+
+    /// Adds the output of a script, which can contain secrets.
+    CheckState latestWithDetail(Check stored) {
+        Running check = running.get(stored.id());
         return check == null ? stored.state() : check.withDetail(check.latest.state());
     }
 

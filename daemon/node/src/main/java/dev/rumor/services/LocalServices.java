@@ -247,7 +247,8 @@ public final class LocalServices {
             } else if (service != null) {
                 continue;
             }
-            each.checks().forEach(check -> checks.add(runner.latest(check)));
+            boolean isOwner = rights.allows(Rights.Action.REGISTER, each.serviceName());
+            each.checks().forEach(check -> checks.add(isOwner ? runner.latestWithDetail(check) : runner.latest(check)));
         }
         services.sort(Comparator.comparing(ServiceDefinition::id));
         checks.sort(Comparator.comparing(CheckState::id));

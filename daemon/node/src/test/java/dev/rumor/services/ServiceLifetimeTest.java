@@ -14,6 +14,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services;
 import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckState;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +129,24 @@ class ServiceLifetimeTest {
                 .map(entry -> new String(entry.value(), StandardCharsets.ISO_8859_1))
                 .anyMatch(text -> text.contains("script"))
                 .noneMatch(text -> text.contains("password"));
+    }
+
+    @Test
+    void theOutputOfAScriptNeedsTheRightToRegister() throws IOException {
+        Rumor node = startOnDisk(Map.of("check-scripts", "true"));
+        CheckDefinition script = CheckDefinition.script(List.of("echo", "password"));
+        services(node, "admin")
+                .replaceFromFiles(List.of(WEB.withChecks(List.of(script))), List.of(script.withId("disk")))
+                .join();
+        awaitStatuses(node, "web", PASSING);
+
+        Map.of("discover *", "", "register web", "service:web", "register *", "disk service:web")
+                .forEach((rights, ids) -> assertThat(services(node, rights).local().join().checks().stream()
+                                .filter(check -> check.output().contains("password"))
+                                .map(CheckState::id)
+                                .collect(Collectors.joining(" ")))
+                        .as(rights)
+                        .isEqualTo(ids));
     }
 
     @Test
