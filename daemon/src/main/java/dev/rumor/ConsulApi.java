@@ -56,6 +56,7 @@ final class ConsulApi implements AutoCloseable {
         ConsulRoutes.Options options = new ConsulRoutes.Options(
                 config.get(ProgramSettings.DATACENTER),
                 config.get(ConsulSettings.LOCAL_CAS),
+                config.get(ConsulSettings.UNKNOWN_404),
                 config.get(HttpSettings.READ_ONLY));
         indexes = Optional.of(new Indexes(rumor.dataDir(), config.get(ConsulSettings.PORTABLE_INDEXES), log));
         server.serve(
@@ -70,8 +71,7 @@ final class ConsulApi implements AutoCloseable {
 
     @Override
     public void close() {
-        // While the port is bound, no second daemon with these settings starts and reads the file.
-        indexes.ifPresent(Indexes::close);
         server.close();
+        indexes.ifPresent(Indexes::close);
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /// Changes the instances and checks of this member.
-record AgentWrites(ConsulRequest request, Services services) {
+record AgentWrites(ConsulRequest request, Services services, boolean isUnknown404) {
 
     static void addTo(ConsulRoutes routes) {
         add(routes, "service/register", AgentWrites::register);
@@ -33,7 +33,8 @@ record AgentWrites(ConsulRequest request, Services services) {
     private static void add(ConsulRoutes routes, String path, Function<AgentWrites, CompletableFuture<?>> write) {
         routes.put("/agent/" + path, request -> {
             try {
-                AgentWrites agent = new AgentWrites(request, request.session().services());
+                AgentWrites agent = new AgentWrites(
+                        request, request.session().services(), routes.options().isUnknown404());
                 return ApiResponse.after(write.apply(agent), _ -> ConsulRoutes.EMPTY);
             } catch (IllegalArgumentException invalid) {
                 throw HttpError.invalid(String.valueOf(invalid.getMessage()));
@@ -61,7 +62,7 @@ record AgentWrites(ConsulRequest request, Services services) {
         if (check.name().isEmpty()) {
             throw HttpError.invalid("a separate check needs the field 'Name'");
         }
-        return unknownAs500(services.addCheck(check), "ServiceID \"%.300s\" does not exist", check.serviceId());
+        return ifUnknown(services.addCheck(check), "ServiceID \"%.300s\" does not exist", check.serviceId());
     }
 
     private CompletableFuture<?> report(CheckStatus status) {
@@ -74,8 +75,10 @@ record AgentWrites(ConsulRequest request, Services services) {
     }
 
     private CompletableFuture<?> report(CheckStatus status, String output) {
-        return unknownAs500(
-                services.updateCheck(id(), status, output), "CheckID \"%.300s\" does not have associated TTL", id());
+        String format = isUnknown404
+                ? "Unknown check ID \"%.300s\". Ensure that the check ID is passed, not the check name."
+                : "CheckID \"%.300s\" does not have associated TTL";
+        return ifUnknown(services.updateCheck(id(), status, output), format, id());
     }
 
     /// Consul keeps the first reason if the maintenance is enabled again.
@@ -90,11 +93,11 @@ record AgentWrites(ConsulRequest request, Services services) {
         });
     }
 
-    /// Uses the status and the words of Consul 1.7, by which a client can recognise that it must register again.
-    private static CompletableFuture<?> unknownAs500(CompletableFuture<Void> write, String format, String id) {
+    /// Uses the status and the words of Consul, by which a client can recognise that it must register again.
+    private CompletableFuture<?> ifUnknown(CompletableFuture<Void> write, String format, String id) {
         return write.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                 NodeException.of(failure).code() == ErrorCode.NOT_KNOWN
-                        ? HttpError.withStatus(500, format.formatted(id))
+                        ? HttpError.withStatus(isUnknown404 ? 404 : 500, format.formatted(id))
                         : failure));
     }
 }

@@ -17,7 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 public final class ConsulRoutes {
 
     /// @param allowsLocalCas see [ConsulSettings#LOCAL_CAS]
-    public record Options(String datacenter, boolean allowsLocalCas, boolean isReadOnly) {
+    /// @param isUnknown404 see [ConsulSettings#UNKNOWN_404]
+    public record Options(String datacenter, boolean allowsLocalCas, boolean isUnknown404, boolean isReadOnly) {
 
         void requireWritable() {
             if (isReadOnly) {
@@ -70,6 +71,10 @@ public final class ConsulRoutes {
 
         Unsupported.addTo(routes);
         return List.copyOf(routes.routes);
+    }
+
+    Options options() {
+        return options;
     }
 
     /// A request with a `filter` is refused.

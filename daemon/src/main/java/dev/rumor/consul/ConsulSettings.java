@@ -39,5 +39,10 @@ public final class ConsulSettings {
             "Give all clients of the Consul API indexes that are valid on every daemon, for example behind a load"
                     + " balancer. They are too large for Micronaut and APISIX."));
 
+    public static final Setting<Boolean> UNKNOWN_404 = GROUP.add(Setting.flag(
+            "consul-unknown-404",
+            "Answer 404 instead of 500 to the update of an unknown check, and to a new check of an unknown service, as"
+                    + " current versions of Consul do."));
+
     private ConsulSettings() {}
 }

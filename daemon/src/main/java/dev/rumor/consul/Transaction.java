@@ -116,9 +116,7 @@ final class Transaction {
     }
 
     private boolean hasIndex(KeyPair pair, long index) {
-        return indexes.issued()
-                .find(indexes.kindOf(index), KeyQuery.idOf(pair.key()), index)
-                .has(versionOf(pair));
+        return indexes.issued().isCurrent(indexes.kindOf(index), KeyQuery.idOf(pair.key()), index, versionOf(pair));
     }
 
     private ContentVersion versionOf(KeyPair pair) {

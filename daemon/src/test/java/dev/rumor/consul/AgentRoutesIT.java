@@ -12,12 +12,24 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The paths below `/agent` that describe and control the daemon.
 class AgentRoutesIT {
 
     @TempDir
     private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 500})
+    void aSettingChoosesTheStatusForUnknownIds(int status) throws IOException {
+        try (ConsulPort port = ConsulPort.start("n1", status == 404 ? Map.of("consul-unknown-404", "true") : Map.of())
+                .ready()) {
+            assertThat(port.expect(status, "PUT agent/check/pass/gone").body()).contains("\"gone\"");
+            port.expect(status, "PUT agent/check/register {'Name':'a','ServiceID':'gone','TTL':'1m'}");
+        }
+    }
 
     @Test
     void theDaemonDescribesItselfLikeACurrentAgent() throws IOException {

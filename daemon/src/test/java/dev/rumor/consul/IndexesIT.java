@@ -127,6 +127,18 @@ class IndexesIT {
         assertThat(port.ok("GET kv/a").index()).isStrictlyBetween(own, own + 10);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2_000_000_000, 1L << 50})
+    void casAcceptsTheRaisedIndexOfARowUntilItChanges(long foreign) throws IOException {
+        ConsulPort port = start("n1", Map.of("consul-local-cas", "true"));
+        port.ok("PUT kv/app/a 1");
+        long raised = all(port.ok("GET kv/app/?recurse&wait=1ms&index=" + foreign), "ModifyIndex")
+                .getFirst();
+        assertThat(raised).isGreaterThan(foreign);
+        assertThat(port.ok("PUT kv/app/a?cas=" + raised + " 2").body()).isEqualTo("true");
+        assertThat(port.ok("PUT kv/app/a?cas=" + raised + " 3").body()).isEqualTo("false");
+    }
+
     @Test
     void portableIndexesAreValidOnEveryDaemon() throws IOException {
         ConsulPort first = start("n1", Map.of("consul-portable-indexes", "true", "consul-local-cas", "true"));

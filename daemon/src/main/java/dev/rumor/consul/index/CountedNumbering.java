@@ -113,8 +113,8 @@ final class CountedNumbering implements Numbering {
     public void stored(String key, ContentVersion version) {
         synchronized (table) {
             ContentVersion old = table.get(key);
-            if (table.counter() == writeNumber && (old == null || old.hash() != version.hash())) {
-                table.put(key, changed(old, version.hash(), writeNumber));
+            if (old == null || old.hash() != version.hash() && old.modified() < writeNumber) {
+                table.put(key, changed(old, table.counter() == writeNumber ? version.hash() : UNKNOWN, writeNumber));
             }
         }
     }

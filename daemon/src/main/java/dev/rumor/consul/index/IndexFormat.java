@@ -16,9 +16,6 @@ import java.util.zip.CheckedOutputStream;
 /// The two parts of the [IndexFile]. Each has a checksum, so damaged versions do not lose the counter.
 final class IndexFormat {
 
-    /// Matches no content, so the next read gets a new `ModifyIndex` and keeps the `CreateIndex`.
-    private static final long UNKNOWN = 1;
-
     private static final int FORMAT = 1;
 
     private IndexFormat() {}
@@ -47,7 +44,7 @@ final class IndexFormat {
                 } else {
                     out.writeLong((Long) each.getKey());
                 }
-                out.writeLong(isFinal ? version.hash() : UNKNOWN);
+                out.writeLong(isFinal ? version.hash() : Numbering.UNKNOWN);
                 out.writeLong(version.created());
                 out.writeLong(version.modified());
             }
@@ -76,7 +73,8 @@ final class IndexFormat {
         while (in.readBoolean()) {
             Object id = in.readBoolean() ? in.readUTF() : in.readLong();
             long hash = in.readLong();
-            ContentVersion version = new ContentVersion(isCurrent ? hash : UNKNOWN, in.readLong(), in.readLong());
+            ContentVersion version =
+                    new ContentVersion(isCurrent ? hash : Numbering.UNKNOWN, in.readLong(), in.readLong());
             room -= IndexTable.size(id);
             if (room >= 0 && version.modified() <= counter) {
                 versions.add(Map.entry(id, version));

@@ -49,6 +49,9 @@ public final class IssuedIndexes {
     /// Separate, so that plain reads do not displace them.
     private final LinkedHashMap<Issue, Long> raised = new LinkedHashMap<>();
 
+    /// For the index of raised rows, the unraised index of their result.
+    private final LinkedHashMap<Long, Long> raisedRows = new LinkedHashMap<>();
+
     /// @param query a hash of the question. A collision only causes an early answer
     public synchronized Position find(IndexKind kind, long query, long known) {
         Issue issue = new Issue(query, known);
@@ -62,7 +65,22 @@ public final class IssuedIndexes {
                 hash != null && ofRaised == null);
     }
 
+    /// Whether a key is unchanged since it was sent with this index, alone or as a raised row of a list.
+    public synchronized boolean isCurrent(IndexKind kind, long query, long index, ContentVersion key) {
+        return find(kind, query, index).has(key) || key.modified() <= raisedRows.getOrDefault(index, 0L);
+    }
+
     public synchronized Answer answer(Position client, ContentVersion version) {
+        Answer answer = choose(client, version);
+        if (answer.kind() == IndexKind.COUNTED && answer.rowsUpTo() != 0) {
+            // Of several results with this index, the oldest one decides.
+            long earlier = raisedRows.getOrDefault(answer.rowsTo(), Long.MAX_VALUE);
+            remember(raisedRows, answer.rowsTo(), Math.min(version.modified(), earlier));
+        }
+        return answer;
+    }
+
+    private Answer choose(Position client, ContentVersion version) {
         IndexKind kind = client.kind();
         long known = client.known();
         boolean isCounted = kind == IndexKind.COUNTED;
@@ -98,8 +116,8 @@ public final class IssuedIndexes {
         remember(own, new Issue(query, version.modified()), version.hash());
     }
 
-    private static void remember(LinkedHashMap<Issue, Long> entries, Issue issue, long hash) {
-        entries.putLast(issue, hash);
+    private static <K> void remember(LinkedHashMap<K, Long> entries, K key, long value) {
+        entries.putLast(key, value);
         if (entries.size() > MAX_ENTRIES) {
             entries.pollFirstEntry();
         }

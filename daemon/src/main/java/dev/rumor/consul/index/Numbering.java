@@ -9,6 +9,9 @@ public interface Numbering {
     /// The hash of a key that has no value.
     long ABSENT = 0;
 
+    /// A hash that matches no content, so the next read gets a new `ModifyIndex` and keeps the `CreateIndex`.
+    long UNKNOWN = 1;
+
     ContentVersion key(String key, long hash, Instant written);
 
     /// A node, an instance or a check.

@@ -54,6 +54,16 @@ class CountedNumberingTest {
     }
 
     @Test
+    void aValueThatReturnsAfterAnUnreadTransactionGetsAHigherIndex() {
+        at(1).key("a", 7, EPOCH);
+        Numbering transaction = at(1);
+        ContentVersion promised = transaction.write("a", 8, EPOCH);
+        at(2).detach();
+        transaction.stored("a", promised);
+        assertThat(at(3).key("a", 7, EPOCH).modified()).isGreaterThan(promised.modified());
+    }
+
+    @Test
     void aListThatExceedsTheTableLeavesRecentKeysInIt() {
         for (int k = 0; k < 10_000; k++) {
             at(1).key("earlier" + k, 7, EPOCH);
