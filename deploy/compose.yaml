@@ -11,7 +11,8 @@ services:
   # Creates the secret, the access file and the token for Prometheus at the first start.
   init: &init
     image: ${RUMOR_IMAGE:-rumor}
-    command: init /credentials --metrics-token /data/metrics.token
+    # Without any right `discover`, Prometheus would log an error whenever it asks for services.
+    command: init /credentials --metrics-token /data/metrics.token --as prometheus --allow 'discover prometheus'
     environment: &credentials
       RUMOR_SECRET_FILE: /credentials/cluster.secret
       RUMOR_ACCESS_FILE: /credentials/access
@@ -97,7 +98,7 @@ services:
     # With --transient, the cluster does not wait for this member after you have stopped it.
     command: >-
       daemon --seeds rumor:7400 --transient --consul-http 0.0.0.0:8500 --dns 0.0.0.0:53
-      --check-networks ${CHECK_NETWORKS:-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
+      --check-networks ${CHECK_NETWORKS:-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16},${DNS_NETWORK:-198.18.53}.0/24
     depends_on:
       rumor: {condition: service_started}
       init-web: {condition: service_completed_successfully}

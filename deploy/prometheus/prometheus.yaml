@@ -23,7 +23,7 @@ scrape_configs:
         tls_config: *tls
         refresh_interval: 5s
 
-  # The instances with the tag `metrics`. The list is empty unless the token has the right `discover`.
+  # The instances with the tag `metrics`. The access file needs a line such as `prometheus discover *`.
   - job_name: services
     http_sd_configs:
       - url: https://rumor:7500/v1/prometheus/services?tag=metrics

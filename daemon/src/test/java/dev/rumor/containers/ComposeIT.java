@@ -69,6 +69,7 @@ class ComposeIT {
     @Test
     void discoveryDoesNotRunWithoutItsProfile() {
         assertThat(compose.run("ps")).contains("7500").doesNotContain("agent", "traefik", "8500/tcp", "53/udp");
+        assertThat(compose.run("logs", "prometheus")).doesNotContain("403 Forbidden");
     }
 
     @Test
