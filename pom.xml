@@ -92,6 +92,7 @@
     <test.fuzzer>-Djazzer.hooks=false -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
     <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <test.pages/>
     <!-- The number of JVMs that run the test classes of a module. Modules that leave a core idle use several. -->
     <test.forks>1</test.forks>
     <!-- The tests to run. The profile `slow` selects all others. -->
@@ -439,7 +440,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
+            <argLine>${test.jvm} ${test.options} ${test.pages} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
             <runOrder>${test.order}</runOrder>
@@ -456,7 +457,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
+            <argLine>${test.jvm} ${test.options} ${test.pages} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
             <runOrder>${test.order}</runOrder>
@@ -733,6 +734,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Tests with large heaps spend less time on page faults and address translation. Only Linux has this option. -->
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
+      </properties>
     </profile>
     <profile>
       <!-- A class that is named with -Dtest runs even if it is slow. -->

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.rumor.protocol</module.name>
+    <test.forks>2</test.forks>
   </properties>
 
   <!-- Dependencies with test scope only: the protocol must not use any library. -->

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.rumor.state</module.name>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
