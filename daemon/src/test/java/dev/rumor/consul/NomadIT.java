@@ -119,7 +119,9 @@ class NomadIT {
                 .as("once for each job")
                 .hasSize(2);
         assertThat(logLines("unable to fingerprint consul")).isEmpty();
-        assertThat(logLines("Unexpected response code")).isEmpty();
+        // Nomad runs the script independently of the registration, so a result can arrive while its check is absent.
+        assertThat(logLines("Unexpected response code"))
+                .allMatch(line -> line.contains("does not have associated TTL"));
     }
 
     /// Nomad compares all of its services with those of the agent every 30 seconds, and whenever one changes.
