@@ -4,6 +4,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
+import dev.rumor.consul.index.IssuedIndexes;
 import dev.rumor.consul.index.IssuedIndexes.Position;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.net.Loops;
@@ -41,6 +42,11 @@ final class BlockingQueries {
 
         /// A hash of the question, see [IssuedIndexes#find].
         long id();
+
+        /// Whether the result is one key, whose `ModifyIndex` is the index of the result.
+        default boolean isOneKey() {
+            return false;
+        }
 
         /// See [IndexKind#EXACT].
         default boolean hasExactIndex() {
@@ -91,7 +97,10 @@ final class BlockingQueries {
         }
         return ApiResponse.after(query.read(kind), reading -> {
             ContentVersion current = reading.result().version();
-            if (client.has(current)) {
+            // Remembering these reads would displace the indexes of watchers.
+            if (known == 0 && query.isOneKey() && !indexes.issued().isRaised(client.query(), current.modified())) {
+                return responses.of(reading.result(), new IssuedIndexes.Answer(kind, current.modified(), 0, 0));
+            } else if (client.has(current)) {
                 return hold(request, query, client.at(current), current.hash(), nanos);
             }
             return client.isAheadOf(current)

@@ -2,11 +2,14 @@ package dev.rumor.consul;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.http.HttpError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 
 /// Encodes a response whose size depends on the stored values.
 final class JsonBytes {
@@ -20,6 +23,9 @@ final class JsonBytes {
 
     /// A response is complete in memory, because its header has a hash of it. Encoding needs three times its size.
     static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+
+    private static final SerializedString CREATE_INDEX = new SerializedString("CreateIndex");
+    private static final SerializedString MODIFY_INDEX = new SerializedString("ModifyIndex");
 
     private JsonBytes() {}
 
@@ -48,12 +54,22 @@ final class JsonBytes {
         }
     }
 
+    static void writeIndexes(JsonGenerator json, ContentVersion version) throws IOException {
+        json.writeFieldName(CREATE_INDEX);
+        json.writeNumber(version.created());
+        json.writeFieldName(MODIFY_INDEX);
+        json.writeNumber(version.modified());
+    }
+
     /// Consul writes Base64, and null for no bytes.
     static void writeBytes(JsonGenerator json, String name, byte[] bytes) throws IOException {
         if (bytes.length == 0) {
             json.writeNullField(name);
         } else {
-            json.writeBinaryField(name, bytes);
+            // The encoder of the JDK uses vector instructions, unlike that of Jackson.
+            byte[] encoded = Base64.getEncoder().encode(bytes);
+            json.writeFieldName(name);
+            json.writeRawUTF8String(encoded, 0, encoded.length);
         }
     }
 }

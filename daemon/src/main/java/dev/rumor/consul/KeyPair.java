@@ -34,8 +34,7 @@ record KeyPair(String key, byte[] value, long flags, Instant written, long hash)
         json.writeFieldName("Flags");
         json.writeNumber(Long.toUnsignedString(flags));
         JsonBytes.writeBytes(json, "Value", value);
-        json.writeNumberField("CreateIndex", version.created());
-        json.writeNumberField("ModifyIndex", version.modified());
+        JsonBytes.writeIndexes(json, version);
         json.writeEndObject();
     }
 }

@@ -52,11 +52,12 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
 
     @Override
     public long id() {
-        return isList() ? ContentHash.add(ContentHash.add(idOf(key), form + separator), rights.rules()) : idOf(key);
+        return isOneKey() ? idOf(key) : ContentHash.add(ContentHash.add(idOf(key), form + separator), rights.rules());
     }
 
-    private boolean isList() {
-        return form == Form.PAIRS || form == Form.NAMES;
+    @Override
+    public boolean isOneKey() {
+        return form == Form.PAIR || form == Form.RAW;
     }
 
     @Override
@@ -71,7 +72,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
 
     private CompletableFuture<Reading> read(NumberedKeys keys) {
         KeyView view = keys.view();
-        if (isList()) {
+        if (!isOneKey()) {
             return compute(keys, isSmall(view.list(key)), () -> list(keys));
         }
         Optional<AttributedValue> found = view.read(key);

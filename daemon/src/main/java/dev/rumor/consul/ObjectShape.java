@@ -4,6 +4,7 @@ import static dev.rumor.consul.JsonShape.TEXT;
 import static dev.rumor.consul.JsonShape.TEXT_MAP;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.rumor.consul.index.ContentVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,8 +35,9 @@ final class ObjectShape<T> implements JsonShape<T> {
 
     /// A field that filters cannot use.
     <V> ObjectShape<T> output(String name, JsonShape<V> shape, Function<T, V> getter) {
+        SerializedString encodedName = new SerializedString(name);
         writers.add((json, value) -> {
-            json.writeFieldName(name);
+            json.writeFieldName(encodedName);
             shape.write(json, getter.apply(value));
         });
         return this;
@@ -76,11 +78,7 @@ final class ObjectShape<T> implements JsonShape<T> {
     }
 
     ObjectShape<T> indexes(Function<T, ContentVersion> getter) {
-        writers.add((json, value) -> {
-            ContentVersion version = getter.apply(value);
-            json.writeNumberField("CreateIndex", version.created());
-            json.writeNumberField("ModifyIndex", version.modified());
-        });
+        writers.add((json, value) -> JsonBytes.writeIndexes(json, getter.apply(value)));
         return this;
     }
 

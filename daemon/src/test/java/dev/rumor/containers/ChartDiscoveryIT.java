@@ -84,7 +84,8 @@ class ChartDiscoveryIT {
                 RumorImage.DEBIAN,
                 "sh",
                 "-ec",
-                "chmod 440 /credentials/*; mkdir /data/lost+found; chown -R 0:65532 /credentials /data; chmod -R 770 /data");
+                "chmod 440 /credentials/*; mkdir /data/lost+found; chown -R 0:65532"
+                        + " /credentials /data; chmod -R 770 /data");
     }
 
     @AfterEach

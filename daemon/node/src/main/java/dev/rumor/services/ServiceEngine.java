@@ -86,10 +86,9 @@ public final class ServiceEngine {
                 + check.status().label() + (check.output().isEmpty() ? "" : ": " + check.output()))));
         external = new ExternalServices(builder.external(), catalog, entries, executor);
         builder.external()
-                .onHidden(
-                        node -> warnings.log(
-                                "a member has the name of the external node '" + node
-                                        + "', and hides its services; rename the member, or remove the node with /v1/catalog/deregister"));
+                .onHidden(node -> warnings.log("a member has the name of the external node '" + node
+                        + "', and hides its services; rename the member, or"
+                        + " remove the node with /v1/catalog/deregister"));
         entries.observe(RegistrationStore.PREFIX, new Changes());
     }
 

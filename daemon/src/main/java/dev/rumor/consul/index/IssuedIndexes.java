@@ -65,6 +65,10 @@ public final class IssuedIndexes {
                 hash != null && ofRaised == null);
     }
 
+    public synchronized boolean isRaised(long query, long index) {
+        return raised.containsKey(new Issue(query, index));
+    }
+
     /// Whether a key is unchanged since it was sent with this index, alone or as a raised row of a list.
     public synchronized boolean isCurrent(IndexKind kind, long query, long index, ContentVersion key) {
         return find(kind, query, index).has(key) || key.modified() <= raisedRows.getOrDefault(index, 0L);

@@ -122,7 +122,8 @@ final class DotEnv {
         if (!parts.matches()) {
             throw InputKey.error(
                     line,
-                    "a reference must have a form such as $NAME, ${NAME} or ${NAME:-default}; text needs single quotes");
+                    "a reference must have a form such as $NAME, ${NAME} or ${NAME:-default};"
+                            + " text needs single quotes");
         }
         InputKey key = keys.get(parts.group(1));
         boolean isSet = key != null && !(":".equals(parts.group(2)) && key.valueBytes() == 0);
@@ -140,7 +141,8 @@ final class DotEnv {
         if (key == null) {
             throw InputKey.error(
                     line,
-                    "a reference has no value in an earlier line: define it, write ${NAME:-default}, or use single quotes");
+                    "a reference has no value in an earlier line: define it, write"
+                            + " ${NAME:-default}, or use single quotes");
         }
         return budget.spend(key.text(), line);
     }

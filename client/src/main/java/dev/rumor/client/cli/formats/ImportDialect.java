@@ -39,7 +39,8 @@ final class ImportDialect {
         ESCAPES(
                 "quoted|shell|none",
                 "env ini",
-                "Whether a backslash is an escape in double quotes, as in a shell, or never, which is the default for INI.",
+                "Whether a backslash is an escape in double quotes, as in a shell, or never,"
+                        + " which is the default for INI.",
                 "a backslash is an escape for some programs, and text for others"),
         INLINE_COMMENTS(
                 "spaced|all|none",

@@ -43,7 +43,8 @@ final class InputText {
         } else if (encoding.equals(UTF_8) && length == MARK_BYTES && (head[0] == 0 || head[1] == 0)) {
             throw InputKey.error(
                     1,
-                    "the text has zero bytes: save it as UTF-8, or import it with an option such as --encoding UTF-16LE");
+                    "the text has zero bytes: save it as UTF-8, or import it with an option"
+                            + " such as --encoding UTF-16LE");
         }
         return actual.equals(UTF_8)
                 ? whole

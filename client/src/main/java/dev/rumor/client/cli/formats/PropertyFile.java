@@ -77,7 +77,8 @@ final class PropertyFile {
         if (dialect.encoding().isEmpty() && text.chars().anyMatch(each -> each > 127)) {
             dialect.warn(
                     line,
-                    "the text is read as Unicode, but some programs read properties as ISO-8859-1; choose with --encoding UTF-8|ISO-8859-1");
+                    "the text is read as Unicode, but some programs read properties as"
+                            + " ISO-8859-1; choose with --encoding UTF-8|ISO-8859-1");
         }
         Properties properties = new Properties();
         try {
