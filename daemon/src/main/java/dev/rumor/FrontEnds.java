@@ -101,6 +101,7 @@ final class FrontEnds implements AutoCloseable {
     private AgentHost agentHost(Rumor rumor) {
         Runnable stop = () -> {
             log.info("stopping, as requested through the Consul API");
+            rumor.host().setHostStopping();
             Thread.startVirtualThread(rumor::close);
         };
         return new AgentHost(address(Kind.DNS), metrics, this::reloadServiceFiles, stop);

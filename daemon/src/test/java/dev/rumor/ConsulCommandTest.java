@@ -92,6 +92,9 @@ class ConsulCommandTest {
         check { name = "a" ttl = "1s" service_id = "db" }           | a.hcl: line 1: the check 'a' belongs to
         check { name = "c" ttl = "1s" }                             | the check id 'c' occurs twice
         check { name = "a" tcp = "localhost:7400" interval = "1s" } | a port of the daemon itself
+        check { name = "a" tcp = ":1" interval = 10 }               | the field 'Interval' needs a unit
+        check { name = "a" tcp = ":1" interval = "1s" timeout = 5 } | the field 'Timeout' needs a unit
+        check { name = "a" tcp = ":1" intervall = "1s" }            | the field 'intervall' is not supported
         retry_join = ["provider=aws secret_access_key=s3cret"]      | set --seeds
         bind_addr = "{{ GetPrivateIP }}"                            | set --listen
         watches = [{ type = "key", token = "s3cret" }]              | watches: the daemon runs no handlers

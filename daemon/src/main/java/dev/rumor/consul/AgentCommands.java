@@ -5,19 +5,16 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import java.time.Duration;
 
 /// Serves `consul reload`, `consul leave` and `consul force-leave`. Each needs the right `admin`.
 final class AgentCommands {
 
-    private static final Duration HANDOVER = Duration.ofSeconds(30);
-
     private AgentCommands() {}
 
-    static void addTo(ConsulRoutes routes, AgentHost host) {
+    static void addTo(ConsulRoutes routes, AgentHost host, boolean isSecured) {
         routes.put("/agent/reload", request -> reload(request, host));
-        routes.put("/agent/leave", request -> leave(request, host));
-        routes.put("/agent/force-leave/**", request -> evict(request.session(), request.name()));
+        routes.put("/agent/leave", request -> leave(request, host, isSecured));
+        routes.put("/agent/force-leave/**", request -> evict(request.session(), request.name(), isSecured));
     }
 
     private static ApiResponse reload(ConsulRequest request, AgentHost host) {
@@ -30,30 +27,26 @@ final class AgentCommands {
         });
     }
 
-    /// The only member has no cluster to leave, so it stops and keeps its data.
-    private static ApiResponse leave(ConsulRequest request, AgentHost host) {
+    /// An agent also leaves before a reboot, and returns with its services and its maintenance. `rumor leave` would
+    /// delete both.
+    private static ApiResponse leave(ConsulRequest request, AgentHost host, boolean isSecured) {
         request.require(Rights.Action.ADMIN);
-        return ApiResponse.after(request.session().overview(), cluster -> {
-            if (cluster.members().size() > 1 || !request.http().client().isOnThisHost()) {
-                return ApiResponse.after(request.session().leave(HANDOVER), _ -> ConsulRoutes.EMPTY);
-            }
-            request.http().answered().thenRun(host.stop());
-            return ConsulRoutes.EMPTY;
-        });
+        if (!isSecured && !request.http().client().isOnThisHost()) {
+            throw new HttpError(ErrorCode.DENIED, "without security, only a program on its host can stop the daemon");
+        }
+        request.http().answered().thenRun(host.stop());
+        return ConsulRoutes.EMPTY;
     }
 
     /// A bearer value cannot sign an eviction. The other members would ignore it, so it must not look like a success.
-    private static ApiResponse evict(Session session, String name) {
+    private static ApiResponse evict(Session session, String name, boolean isSecured) {
         if (name.isEmpty()) {
             throw HttpError.invalid("missing name: use /v1/agent/force-leave/NODE");
+        } else if (isSecured) {
+            throw new HttpError(
+                    ErrorCode.DENIED,
+                    "with security, an eviction needs a signature; use 'rumor evict NAME --token-file FILE'");
         }
-        return ApiResponse.after(session.evict(name, false, "", true), preview -> {
-            if (preview.needsMajority()) {
-                throw new HttpError(
-                        ErrorCode.DENIED,
-                        "with security, an eviction needs a signature; use 'rumor evict NAME --token-file FILE'");
-            }
-            return ApiResponse.after(session.evict(name, false, "", false), _ -> ConsulRoutes.EMPTY);
-        });
+        return ApiResponse.after(session.evict(name, false, "", false), _ -> ConsulRoutes.EMPTY);
     }
 }

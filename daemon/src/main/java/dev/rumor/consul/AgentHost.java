@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 ///
 /// @param metrics empty if the daemon collects none
 /// @param reload loads the service files, and returns the errors of those that it could not load
-/// @param stop starts to stop the daemon
+/// @param stop starts to stop the daemon, and makes its instances critical at once
 public record AgentHost(
         Optional<Address> dns,
         Optional<Metrics> metrics,

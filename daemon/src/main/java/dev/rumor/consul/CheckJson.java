@@ -19,10 +19,11 @@ enum CheckJson {
     /// Rumor's own HTTP API.
     NATIVE;
 
-    /// Consul ignores these fields if the kind of the check does not use them.
-    private static final String[] OPTIONS = ("Interval Timeout Method Header Body DisableRedirects FollowRedirects"
+    /// Consul ignores the fields that the kind of the check does not use.
+    private static final String[] FIELDS = ("Interval Timeout Method Header Body DisableRedirects FollowRedirects"
                     + " TLSSkipVerify TLSServerName GRPCUseTLS TCPUseTLS H2PingUseTLS SuccessBeforePassing"
-                    + " FailuresBeforeWarning FailuresBeforeCritical Shell OutputMaxSize ID Token")
+                    + " FailuresBeforeWarning FailuresBeforeCritical Shell OutputMaxSize ID Token CheckID Name"
+                    + " ServiceID Notes Status DeregisterCriticalServiceAfter HTTP TCP GRPC TTL Args ScriptArgs Script")
             .split(" ");
 
     /// Go accepts these characters in a URL, but Java does not.
@@ -31,21 +32,21 @@ enum CheckJson {
     CheckDefinition read(JsonFields json) {
         refuseOtherKinds(json);
         DefinitionJson.requireDefaultNamespace(json);
+        // A misspelt field would otherwise be reported as a missing one.
+        json.refuseOthers("a check has no such option", FIELDS);
         List<CheckDefinition> kinds = kinds(json);
         if (kinds.size() != 1) {
             throw new IllegalArgumentException("a check needs exactly one of the fields HTTP, TCP, GRPC, TTL and Args");
         }
         CheckDefinition base = kinds.getFirst();
         String status = json.text("Status");
-        CheckDefinition check = (base.kind() == CheckDefinition.Kind.TTL ? base : withRuns(base, json))
+        return (base.kind() == CheckDefinition.Kind.TTL ? base : withRuns(base, json))
                 .withId(json.text(json.text("CheckID").isEmpty() ? "ID" : "CheckID"))
                 .withName(json.text("Name"))
                 .withServiceId(json.text("ServiceID"))
                 .withNotes(json.text("Notes"))
                 .withInitialStatus(status.isEmpty() ? CheckStatus.CRITICAL : CheckStatus.parse(status))
                 .withDeregisterAfter(json.duration("DeregisterCriticalServiceAfter"));
-        json.refuseOthers("a check has no such option", OPTIONS);
-        return check;
     }
 
     private static void refuseOtherKinds(JsonFields json) {
@@ -69,7 +70,7 @@ enum CheckJson {
             kinds.add(withTls(CheckDefinition.grpc(json.text("GRPC")), json, "GRPCUseTLS"));
         }
         if (!json.duration("TTL").isZero()) {
-            kinds.add(CheckDefinition.ttl(json.duration("TTL")));
+            kinds.add(CheckDefinition.ttl(duration(json, "TTL")));
         }
         List<String> args = arguments(json);
         if (!args.isEmpty()) {
@@ -107,7 +108,7 @@ enum CheckJson {
     }
 
     private CheckDefinition withRuns(CheckDefinition check, JsonFields json) {
-        Duration timeout = json.duration("Timeout");
+        Duration timeout = duration(json, "Timeout");
         int critical = threshold(json, "FailuresBeforeCritical", 1);
         return check.withInterval(interval(json))
                 .withTimeout(timeout.isZero() ? check.timeout() : timeout)
@@ -118,11 +119,20 @@ enum CheckJson {
 
     /// Consul replaces an interval that is too short with one second.
     private Duration interval(JsonFields json) {
-        Duration interval = json.duration("Interval");
+        Duration interval = duration(json, "Interval");
         if (!interval.isPositive()) {
             throw json.invalid("Interval", "must state the interval of the check, for example 10s");
         }
         return this == CONSUL && interval.compareTo(ServiceLimits.MIN_INTERVAL) < 0 ? Duration.ofSeconds(1) : interval;
+    }
+
+    /// A number counts as nanoseconds, but the author of a file means seconds by `10`.
+    private static Duration duration(JsonFields json, String name) {
+        Duration value = json.duration(name);
+        if (json.line() != 0 && value.isPositive() && value.toMillis() == 0) {
+            throw json.invalid(name, "needs a unit, as in \"10s\", and must be at least 1 ms");
+        }
+        return value;
     }
 
     private static int threshold(JsonFields json, String name, int ifZero) {

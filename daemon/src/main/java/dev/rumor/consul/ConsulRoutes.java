@@ -66,7 +66,7 @@ public final class ConsulRoutes {
         MemberRoutes.addTo(routes, options.datacenter(), host.dns());
 
         // The daemon itself
-        AgentCommands.addTo(routes, host);
+        AgentCommands.addTo(routes, host, node.authenticator().isPresent());
         routes.get("/agent/metrics", request -> AgentMetrics.answer(request, host));
 
         Unsupported.addTo(routes);

@@ -108,17 +108,24 @@ class AgentRoutesIT {
     }
 
     @Test
-    void aRunningMemberLeavesAndAStoppedOneIsForcedToLeave() throws IOException {
+    void leaveKeepsServicesAndMaintenanceAndForceLeaveRemovesTheMember() throws IOException {
         try (ConsulPort first = ConsulPort.start("n1", Map.of()).ready()) {
             try (ConsulPort leaving = join("n2", first)) {
+                leaving.ok("PUT agent/service/register {'Name':'api'}");
+                leaving.ok("PUT agent/maintenance?enable=true&reason=kernel");
                 leaving.ok("PUT agent/leave");
                 EVENTUALLY.until(() -> leaving.node().rumor().ended().isDone());
             }
-            awaitStatuses(first, "1");
-
-            join("n3", first).close();
             awaitStatuses(first, "1", "4");
-            first.ok("PUT agent/force-leave/n3");
+
+            try (ConsulPort returned = join("n2", first)) {
+                assertThat(returned.ok("GET agent/services").body()).contains("api");
+                assertThat(returned.ok("GET agent/checks").body()).contains("kernel");
+                returned.ok("PUT agent/leave");
+                EVENTUALLY.until(() -> returned.node().rumor().ended().isDone());
+            }
+            awaitStatuses(first, "1", "4");
+            first.ok("PUT agent/force-leave/n2");
             awaitStatuses(first, "1");
             assertThat(first.send("PUT agent/force-leave/unknown").status()).isBetween(400, 499);
 
