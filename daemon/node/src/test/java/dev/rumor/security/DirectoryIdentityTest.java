@@ -107,8 +107,9 @@ class DirectoryIdentityTest extends SecuredNodes {
             n2.close();
             await().atMost(TIMEOUT).until(() -> n1.instances("web").isEmpty());
             n2 = start("n2", "n2", settings);
-            await().atMost(TIMEOUT).until(() -> n1.instances("web").size() == 1);
-            assertThat(n1.instances("web").getFirst().checks())
+            // After so quick a restart, the entry of the former origin can end before the new one arrives.
+            var instances = await().atMost(TIMEOUT).until(() -> n1.instances("web"), all -> all.size() == 1);
+            assertThat(instances.getFirst().checks())
                     .extracting(CheckState::kind)
                     .contains("ttl", CheckState.MAINTENANCE);
         }
