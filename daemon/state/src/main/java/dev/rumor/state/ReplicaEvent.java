@@ -47,7 +47,7 @@ public sealed interface ReplicaEvent {
     static boolean concerns(Event event) {
         return switch (event) {
             case Event.Started _, Event.Stored _, Event.Disconnected _, Event.SeedsReached _ -> true;
-            case Event.LeaveRequested _ -> true;
+            case Event.LeaveRequested _, Event.StopRequested _ -> true;
             case Event.Received received ->
                 received.message() instanceof Message.Hello || received.message() instanceof Message.Refusal;
             default -> false;

@@ -94,7 +94,9 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
     // --- events
 
     public void occurred(Event event) {
-        handle(new ReplicaEvent.Occurred(event));
+        if (ReplicaEvent.concerns(event)) {
+            handle(new ReplicaEvent.Occurred(event));
+        }
     }
 
     public void performed(Effect effect) {

@@ -3,6 +3,7 @@ package dev.rumor.state.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.Event;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -220,6 +221,15 @@ class RolloutEngineTest {
         canary.check(Verdict.PASSING);
         cluster.run(10);
         assertEnded(Phase.COMPLETED, "new");
+    }
+
+    @Test
+    void a_member_that_stops_does_not_withdraw_when_it_loses_its_peers() {
+        start("1,all");
+        canary.occurred(new Event.StopRequested());
+        cluster.cut(canary);
+        cluster.run(27);
+        assertThat(canary.get("k")).isEqualTo("new");
     }
 
     @Test
