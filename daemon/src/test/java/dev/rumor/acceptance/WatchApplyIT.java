@@ -179,6 +179,8 @@ class WatchApplyIT {
 
         start("--halt-on-failure 1 --retry --spread 10ms --exec 'test -e up'");
         awaitLog("the reverted files stay");
+        // The log comes before the result, which is until then the "ok" of the first watcher.
+        await().until(this::result, text -> text.endsWith("the reverted files stay"));
         assertThat(home.resolve("out/reverted")).doesNotExist();
         awaitFile("out/deleted", "1");
         Files.createFile(home.resolve("up"));
