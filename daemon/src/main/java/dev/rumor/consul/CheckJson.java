@@ -5,11 +5,11 @@ import static dev.rumor.consul.DefinitionJson.refuse;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.net.CheckUrls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /// Reads the definition of a check for [DefinitionJson].
 enum CheckJson {
@@ -25,9 +25,6 @@ enum CheckJson {
                     + " FailuresBeforeWarning FailuresBeforeCritical Shell OutputMaxSize ID Token CheckID Name"
                     + " ServiceID Notes Status DeregisterCriticalServiceAfter HTTP TCP GRPC TTL Args ScriptArgs Script")
             .split(" ");
-
-    /// Go accepts these characters in a URL, but Java does not.
-    private static final Pattern UNESCAPED = Pattern.compile("[ \"<>\\\\^`{|}]");
 
     CheckDefinition read(JsonFields json) {
         refuseOtherKinds(json);
@@ -87,12 +84,9 @@ enum CheckJson {
     }
 
     private CheckDefinition http(JsonFields json) {
-        String url = UNESCAPED
-                .matcher(json.text("HTTP"))
-                .replaceAll(match -> "%%%02X".formatted(match.group().codePointAt(0)));
         String method = json.text("Method");
         boolean follows = json.has("FollowRedirects") ? json.flag("FollowRedirects") : this == CONSUL;
-        return CheckDefinition.http(url)
+        return CheckDefinition.http(CheckUrls.escape(json.text("HTTP")))
                 .withMethod(method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT))
                 .withHeaders(json.textsMap("Header"))
                 .withBody(json.text("Body"))

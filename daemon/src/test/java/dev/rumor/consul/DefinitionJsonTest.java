@@ -59,6 +59,20 @@ class DefinitionJsonTest {
     }
 
     @ParameterizedTest
+    @CsvSource(textBlock = """
+        http://[::1]:80/[a],    http://[::1]:80/%5Ba%5D
+        http://a/?b=%&c=%20,    http://a/?b=%25&c=%20
+        http://a/ü?b[]=/[c],    http://a/ü?b[]=/[c]
+        http://a?b=$1 2#c d,    http://a?b=$1%202#c%20d
+        http://me:p^w@a/{b},    http://me:p%5Ew@a/%7Bb%7D
+        """)
+    void onlyTheCharactersThatJavaRefusesAreEscapedInAUrl(String url, String expected) {
+        ServiceDefinition service = read("{'Name':'web','Check':{'Interval':'1s','HTTP':'" + url + "'}}");
+
+        assertThat(service.checks().getFirst().target()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         'Kind':'connect-proxy' | 'Kind' is not supported
         'Connect':{'sidecar_service':{}} | no service mesh

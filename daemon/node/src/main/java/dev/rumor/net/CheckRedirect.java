@@ -3,7 +3,6 @@ package dev.rumor.net;
 import dev.rumor.client.CheckDefinition;
 import java.net.URI;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Derives the next request of a check from a redirect, like the HTTP client of Go. But another origin gets neither
@@ -14,12 +13,6 @@ import org.jspecify.annotations.NullMarked;
 record CheckRedirect(int code, String location) {
 
     static final Set<Integer> CODES = Set.of(301, 302, 303, 307, 308);
-
-    /// Servers send these characters unescaped, but [URI] refuses them.
-    private static final Pattern UNESCAPED = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
-
-    /// The scheme with the authority, and the path with the query.
-    private static final Pattern PARTS = Pattern.compile("(?s)((?:\\w+:)?//[^/?#]*|)([^#]*).*");
 
     /// @throws IllegalArgumentException with a sentence that omits the location, which can contain a secret
     CheckDefinition apply(CheckDefinition from) {
@@ -48,15 +41,12 @@ record CheckRedirect(int code, String location) {
 
     /// [URI#resolve] predates RFC 3986: it drops the last segment for an empty path, and keeps `..` above the root.
     private String resolve(URI base) {
-        String origin = PARTS.matcher(location).replaceFirst("$1");
-        String rest = UNESCAPED
-                .matcher(PARTS.matcher(location).replaceFirst("$2"))
-                .replaceAll(each -> "%%%02X".formatted((int) each.group().charAt(0)));
-        if (origin.isEmpty() && (rest.isEmpty() || rest.startsWith("?"))) {
-            return base.toString().replaceFirst(rest.isEmpty() ? "#.*" : "[?#].*", "") + rest;
+        String reference = CheckUrls.escapeHeader(location).replaceFirst("#.*", "");
+        if (reference.isEmpty() || reference.startsWith("?")) {
+            return base.toString().replaceFirst(reference.isEmpty() ? "#.*" : "[?#].*", "") + reference;
         }
-        URI resolved = base.resolve(origin + rest);
-        return (rest.contains("./") ? resolved.normalize() : resolved)
+        URI resolved = base.resolve(reference);
+        return (reference.contains("./") ? resolved.normalize() : resolved)
                 .toString()
                 .replaceFirst("^(\\w+://[^/?]*)(?:/\\.\\.(?![^/?]))++", "$1");
     }

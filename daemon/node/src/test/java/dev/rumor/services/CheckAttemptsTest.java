@@ -105,7 +105,7 @@ class CheckAttemptsTest {
         302, ?q=1#part,    GET /a/b?q=1
         303, ../../../c,   GET /c
         307, /x/../y,      POST /y
-        308, /ü b?[%]=%20, POST /%C3%BC%20b?%5B%25%5D=%20
+        308, /ü b?[%]=%20, POST /%C3%BC%20b?[%25]=%20
         """)
     void aRedirectWithinTheOriginKeepsTheHeaders(int code, String location, String line) throws IOException {
         assertThat(servers.run(following(servers.serve(redirect(code, location), OK)))
