@@ -24,8 +24,8 @@ public final class ExternalServices {
     private final PublishedCatalog catalog;
     private final OwnedEntries entries;
     private final Executor executor;
+    private final WaitingRequests waiting = new WaitingRequests("changes of external nodes");
     private CompletableFuture<?> last = CompletableFuture.allOf();
-    private long waitingMemory;
 
     ExternalServices(ExternalHosts hosts, PublishedCatalog catalog, OwnedEntries entries, Executor executor) {
         this.hosts = hosts;
@@ -82,23 +82,16 @@ public final class ExternalServices {
         return memory + update.service().map(ServiceMemory::waiting).orElse(0L);
     }
 
-    private synchronized CompletableFuture<Void> write(long memory, Supplier<Map<String, Optional<byte[]>>> edit) {
-        if (waitingMemory + memory > ServiceMemory.MAX_WAITING) {
-            throw new NodeException(
-                    ErrorCode.OVERLOADED,
-                    "too many changes of external nodes are waiting: the limit is " + ServiceMemory.MAX_WAITING
-                            + " bytes; try again");
-        }
-        waitingMemory += memory;
+    private CompletableFuture<Void> write(long memory, Supplier<Map<String, Optional<byte[]>>> edit) {
+        return waiting.admit(memory, () -> enqueue(edit));
+    }
+
+    private synchronized CompletableFuture<Void> enqueue(Supplier<Map<String, Optional<byte[]>>> edit) {
         // The last step follows the task that puts the change into the catalogue.
         CompletableFuture<Void> done = last.handleAsync((_, _) -> edit.get(), executor)
                 .thenCompose(changes -> changes.isEmpty() ? CompletableFuture.allOf() : entries.writeExternal(changes))
-                .whenCompleteAsync((_, _) -> release(memory), executor);
+                .whenCompleteAsync((_, _) -> {}, executor);
         last = done;
         return done;
-    }
-
-    private synchronized void release(long memory) {
-        waitingMemory -= memory;
     }
 }

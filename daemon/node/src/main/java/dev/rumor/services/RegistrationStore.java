@@ -24,7 +24,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -60,7 +59,7 @@ final class RegistrationStore {
     /// each request must write them.
     private final Set<String> uncertain = new HashSet<>();
 
-    private final AtomicLong waitingMemory = new AtomicLong();
+    private final WaitingRequests waiting = new WaitingRequests("registrations");
     private final Queue<Request> queue = new ArrayDeque<>();
     private boolean isBusy;
 
@@ -130,16 +129,8 @@ final class RegistrationStore {
 
     /// Limits the memory of the requests that wait. Any thread can call this method.
     <T> CompletableFuture<T> admit(long memory, Supplier<CompletableFuture<T>> request) {
-        if (waitingMemory.addAndGet(memory) > ServiceMemory.MAX_WAITING) {
-            waitingMemory.addAndGet(-memory);
-            return CompletableFuture.failedFuture(new NodeException(
-                    ErrorCode.OVERLOADED,
-                    "too many registrations are waiting: the limit is " + ServiceMemory.MAX_WAITING
-                            + " bytes; try again"));
-        }
-        return CompletableFuture.supplyAsync(request, executor)
-                .thenCompose(result -> result)
-                .whenComplete((_, _) -> waitingMemory.addAndGet(-memory));
+        return waiting.admit(
+                memory, () -> CompletableFuture.supplyAsync(request, executor).thenCompose(result -> result));
     }
 
     /// The future completes on the executor, before the next write begins.

@@ -11,6 +11,18 @@ import org.junit.jupiter.api.Test;
 class RegistrationStoreTest {
 
     @Test
+    void aCancelledRequestKeepsItsMemoryOnlyUntilItsWriteEnds() {
+        RegistrationStore store = new RegistrationStore("n1", null, null, Runnable::run);
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+
+        store.admit(ServiceMemory.MAX_WAITING, () -> disk).cancel(false);
+        assertThat(store.admit(1, CompletableFuture::allOf)).isCompletedExceptionally();
+
+        disk.complete(null);
+        assertThat(store.admit(1, CompletableFuture::allOf)).isCompleted();
+    }
+
+    @Test
     void waitingRegistrationsHaveLimitedMemory() {
         RegistrationStore store = new RegistrationStore("n1", null, null, Runnable::run);
         CompletableFuture<Void> disk = new CompletableFuture<>();
