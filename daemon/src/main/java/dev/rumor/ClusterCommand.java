@@ -89,6 +89,7 @@ final class ClusterCommand implements Callable<Integer> {
                         ProgramSettings.DNS,
                         ConsulSettings.HTTP,
                         ConsulSettings.LOCAL_CAS,
+                        ConsulSettings.INDEXES,
                         ProgramSettings.DATACENTER,
                         NodeSettings.GOSSIP_INTERVAL,
                         NodeSettings.FANOUT,

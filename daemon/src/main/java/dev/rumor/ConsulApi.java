@@ -6,6 +6,7 @@ import dev.rumor.consul.AgentHost;
 import dev.rumor.consul.ConsulDialect;
 import dev.rumor.consul.ConsulRoutes;
 import dev.rumor.consul.ConsulSettings;
+import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
 import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
@@ -58,10 +59,21 @@ final class ConsulApi implements AutoCloseable {
                 config.get(ConsulSettings.LOCAL_CAS),
                 config.get(ConsulSettings.UNKNOWN_404),
                 config.get(HttpSettings.READ_ONLY));
-        indexes = Optional.of(new Indexes(rumor.dataDir(), config.get(ConsulSettings.PORTABLE_INDEXES), log));
+        indexes = Optional.of(new Indexes(rumor.dataDir(), indexKind() == IndexKind.PORTABLE, log));
         server.serve(
                 ConsulRoutes.of(node, options, host, indexes.get(), server.loop()),
                 HttpApi.hostNames(config, requestedAddress));
+    }
+
+    /// Programs for release 0.3 can read an index at one daemon and use it for `cas` at another.
+    private IndexKind indexKind() {
+        Optional<IndexKind> chosen = config.find(ConsulSettings.INDEXES);
+        if (chosen.isEmpty() && config.get(ConsulSettings.LOCAL_CAS)) {
+            log.info("--consul-local-cas selects portable indexes; Micronaut, APISIX and programs that need a rising"
+                    + " ModifyIndex require --consul-indexes counted");
+            return IndexKind.PORTABLE;
+        }
+        return chosen.orElse(IndexKind.COUNTED);
     }
 
     /// The address with the actual port, which the system chose if port 0 was requested.

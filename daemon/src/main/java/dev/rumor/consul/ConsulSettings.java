@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.IndexKind;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import java.util.List;
@@ -34,10 +35,13 @@ public final class ConsulSettings {
             "Accept cas and conditional transactions in the Consul API. Only this node checks the condition, so"
                     + " writers on two nodes can both succeed."));
 
-    public static final Setting<Boolean> PORTABLE_INDEXES = GROUP.add(Setting.flag(
-            "consul-portable-indexes",
-            "Give all clients of the Consul API indexes that are valid on every daemon, for example behind a load"
-                    + " balancer. They are too large for Micronaut and APISIX."));
+    public static final Setting<IndexKind> INDEXES = GROUP.add(Setting.choice(
+                    "consul-indexes",
+                    "KIND",
+                    List.of(IndexKind.COUNTED, IndexKind.PORTABLE),
+                    "The indexes of the Consul API. Counted ones are small and always rise. Portable ones are valid on every"
+                            + " daemon, but too large for Micronaut and APISIX.")
+            .withComputedDefault("counted; portable with --consul-local-cas"));
 
     public static final Setting<Boolean> UNKNOWN_404 = GROUP.add(Setting.flag(
             "consul-unknown-404",

@@ -53,8 +53,8 @@ class ConsulDifferentialIT {
         List<String> program = List.of(
                 "env", "CHECKPOINT_DISABLE=1", ExternalTool.required("consul").name());
         try (Processes processes = new Processes(List.of(), directory);
-                DaemonNode node =
-                        AgentClient.startDaemon("name=n1", "ephemeral=true", "tag=zone=a", "consul-local-cas=true")) {
+                DaemonNode node = AgentClient.startDaemon(
+                        "name=n1", "ephemeral=true", "tag=zone=a", "consul-local-cas=true", "consul-indexes=counted")) {
             List<Integer> ports = DaemonProcess.freePorts(3);
             processes.start(
                     program,

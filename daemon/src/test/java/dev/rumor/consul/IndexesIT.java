@@ -91,10 +91,10 @@ class IndexesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aWatcherBehindALoadBalancerAppliesEveryChange(boolean isPortable) throws IOException {
-        ConsulPort first = start("n1", Map.of("consul-portable-indexes", "" + isPortable));
-        start("n2", Map.of("consul-portable-indexes", "" + isPortable, "seeds", seed(first)));
+    @ValueSource(strings = {"counted", "portable"})
+    void aWatcherBehindALoadBalancerAppliesEveryChange(String kind) throws IOException {
+        ConsulPort first = start("n1", Map.of("consul-indexes", kind));
+        start("n2", Map.of("consul-indexes", kind, "seeds", seed(first)));
         StrictWatcher watcher = new StrictWatcher("app/");
         Map<String, String> expected = new HashMap<>();
         Random random = new Random(1);
@@ -107,13 +107,13 @@ class IndexesIT {
             ConsulPort.EVENTUALLY.until(() ->
                     watcher.poll(address(started.get(random.nextInt(2))), "1ms").equals(expected));
         }
-        assertThat(watcher.index() > Integer.MAX_VALUE).isEqualTo(isPortable);
+        assertThat(watcher.index() > Integer.MAX_VALUE).isEqualTo(kind.equals("portable"));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2_000_000_000, 1L << 50})
     void aForeignIndexIsContinuedForItsClientOnly(long foreign) throws IOException {
-        ConsulPort port = start("n1", Map.of("consul-local-cas", "true"));
+        ConsulPort port = start("n1", Map.of("consul-local-cas", "true", "consul-indexes", "counted"));
         port.ok("PUT kv/a 'ModifyIndex':7");
         long own = port.ok("GET kv/a").index();
         assertThat(port.ok("GET kv/a?raw&wait=1ms&index=" + foreign).body()).isEqualTo("\"ModifyIndex\":7");
@@ -130,7 +130,7 @@ class IndexesIT {
     @ParameterizedTest
     @ValueSource(longs = {2_000_000_000, 1L << 50})
     void casAcceptsTheRaisedIndexOfARowUntilItChanges(long foreign) throws IOException {
-        ConsulPort port = start("n1", Map.of("consul-local-cas", "true"));
+        ConsulPort port = start("n1", Map.of("consul-local-cas", "true", "consul-indexes", "counted"));
         port.ok("PUT kv/app/a 1");
         long raised = all(port.ok("GET kv/app/?recurse&wait=1ms&index=" + foreign), "ModifyIndex")
                 .getFirst();
@@ -141,10 +141,10 @@ class IndexesIT {
 
     @Test
     void portableIndexesAreValidOnEveryDaemon() throws IOException {
-        ConsulPort first = start("n1", Map.of("consul-portable-indexes", "true", "consul-local-cas", "true"));
+        ConsulPort first = start("n1", Map.of("consul-indexes", "portable", "consul-local-cas", "true"));
         first.ok("PUT kv/a 1");
         first.ok("PUT agent/service/register {'Name':'web'}");
-        ConsulPort second = start("n2", Map.of("consul-portable-indexes", "true", "seeds", seed(first)));
+        ConsulPort second = start("n2", Map.of("consul-indexes", "portable", "seeds", seed(first)));
         for (String query : List.of("GET kv/a", "GET health/service/web")) {
             ConsulPort.EVENTUALLY.untilAsserted(() -> {
                 Answer answer = first.ok(query);
@@ -155,6 +155,18 @@ class IndexesIT {
         assertThat(first.ok("PUT kv/a?cas=" + second.ok("GET kv/a").index() + " 2")
                         .body())
                 .isEqualTo("true");
+    }
+
+    @Test
+    void casAcceptsTheIndexOfAnotherDaemonByDefault() throws IOException {
+        ConsulPort writer = start("n1", Map.of("consul-local-cas", "true"));
+        ConsulPort reader = start("n2", Map.of("consul-local-cas", "true", "seeds", seed(writer)));
+        writer.ok("PUT kv/a 1");
+        ConsulPort.EVENTUALLY.untilAsserted(() -> reader.ok("GET kv/a"));
+        long index = reader.ok("GET kv/a").index();
+
+        assertThat(writer.ok("PUT kv/a?cas=" + index + " 2").body()).isEqualTo("true");
+        assertThat(writer.ok("PUT kv/a?cas=" + index + " 3").body()).isEqualTo("false");
     }
 
     @Test

@@ -37,7 +37,7 @@ class KeysAndEventsIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true", "tag", "canary"))
+        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true", "consul-indexes", "counted", "tag", "canary"))
                 .ready();
         secondSettings = Map.of("seeds", "" + TestNodes.address(first.node().rumor()), "data-dir", "" + directory);
         second = ConsulPort.start("n2", secondSettings).ready();
