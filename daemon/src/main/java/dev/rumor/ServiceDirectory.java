@@ -199,22 +199,23 @@ final class ServiceDirectory implements AutoCloseable {
         return errors;
     }
 
-    /// Applies one file at a time, so that a refused file does not block the others. Deleted files are first,
-    /// because another file may now use their ids.
+    /// Applies one group of files at a time, so that a refused file does not block the others. Deleted files are
+    /// first, because another file may now use their ids.
     private Map<Path, IOException> publishEach(Services services, Map<Path, ServiceFile> files) {
         Stream<Path> deleted = accepted.keySet().stream().filter(file -> !files.containsKey(file));
         Map<Path, IOException> refused = tryEach(
                 services, Stream.concat(deleted, files.keySet().stream()).toList(), files);
-        // The file of a separate check can precede the file of its service.
+        // A file can depend on a later one, for example on the removal of an id.
         return tryEach(services, refused.keySet(), files);
     }
 
     /// Returns the refused files.
     private Map<Path, IOException> tryEach(Services services, Collection<Path> order, Map<Path, ServiceFile> files) {
         Map<Path, IOException> refused = new LinkedHashMap<>();
+        ServiceFileLinks links = new ServiceFileLinks(files, accepted.values());
         for (Path file : order) {
             Map<Path, ServiceFile> next = new TreeMap<>(accepted);
-            next.compute(file, (_, _) -> files.get(file));
+            links.group(file).forEach(each -> next.compute(each, (_, _) -> files.get(each)));
             try {
                 if (!next.equals(accepted)) {
                     publish(services, next);

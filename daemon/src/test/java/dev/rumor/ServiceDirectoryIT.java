@@ -163,6 +163,29 @@ class ServiceDirectoryIT {
     }
 
     @Test
+    void aNewServiceWaitsForItsSeparateCheck() throws IOException {
+        Rumor node = nodes.start("n1", Map.of());
+        Services services = ServiceDirectory.servicesOf(node.host().api());
+        write("a.hcl", "service { name = 'a' }");
+        write("b.hcl", "service { name = 'b' }");
+        write(
+                "both.hcl",
+                "check { name = 'a', service_id = 'a', ttl = '1h' } check { name = 'b', service_id = 'b', ttl = '1h' }");
+        write("web.hcl", "service { name = 'web' }");
+        write("script.hcl", "check { name = 'up', service_id = 'web', args = ['true'], interval = '1h' }");
+        try (ServiceDirectory files = open()) {
+            assertThat(files.load(services)).hasSize(2).allMatch(error -> error.contains("--check-scripts"));
+            awaitServices(node, "a", "b");
+
+            // A refused check does not block the changes of a service that is already registered.
+            write("script.hcl", "check { name = 'up', service_id = 'a', args = ['true'], interval = '1h' }");
+            write("a.hcl", "service { id = 'a', name = 'api' }");
+            assertThat(files.load(services)).singleElement().asString().contains("script.hcl");
+            awaitServices(node, "api", "b", "web");
+        }
+    }
+
+    @Test
     void aScriptStopsAlthoughAnotherFileKeepsItsService() throws IOException {
         write("files/a.hcl", "service { name = 'a', check { args = ['true'], interval = '100ms' } }");
         write("files/b.hcl", "check { name = 'b', service_id = 'a', ttl = '1h', status = 'passing' }");
