@@ -116,7 +116,8 @@ final class ServiceBuilder {
 
     private void countHealth(Place place) {
         ServiceInstance view = view(place, false);
-        if (view != null && view.isHealthy()) {
+        // Nobody checks an external instance, so it must not get all traffic of an isolated node.
+        if (view != null && view.isHealthy() && !view.member().isExternal()) {
             presentAndHealthy.add(place);
         } else {
             presentAndHealthy.remove(place);

@@ -162,6 +162,15 @@ class CatalogBuilderTest {
     }
 
     @Test
+    void anIsolatedNodeKeepsThePassingInstancesBesideAnExternalOne() {
+        add("b", "web", PASSING);
+        addExternal(new ExternalEntry(external("x", ""), ServiceDefinition.of("web", 1), null));
+
+        assertThat(statuses(withAbsent("bc"), "web")).containsExactly(PASSING, PASSING);
+        assertThat(statuses(withAbsent("b"), "web")).containsExactly(CRITICAL, PASSING);
+    }
+
+    @Test
     void manySmallChangesGiveTheSameCatalogueAsOneBuild() {
         Random random = new Random(1);
         List<Consumer<CatalogBuilder>> changes = new ArrayList<>();
