@@ -1,10 +1,17 @@
 package dev.rumor.dns;
 
+import static dev.rumor.net.NativeFunctions.function;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
+import java.nio.charset.Charset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,14 +19,33 @@ import java.util.regex.Pattern;
 /// Asks the resolver of this host, so that `/etc/hosts` and the search domains apply as for other programs.
 final class SystemResolver {
 
-    /// Java reports only the text of the C library. Any other text, such as a translation, counts as an outage.
+    private static final int EAI_NONAME = -2;
+    private static final int EAI_NODATA = -5;
+    private static final int MAX_MESSAGE_BYTES = 1024;
+
+    /// Java reports only the text of the C library. Any other text counts as an outage.
     private static final Pattern NO_SUCH_NAME =
-            Pattern.compile("not known|No address associated|does not resolve|has no usable address");
+            Pattern.compile("not known|No address associated|does not resolve|has no usable address"
+                    + orTranslation(EAI_NONAME) + orTranslation(EAI_NODATA));
 
     /// Debian gives the name of the host this address in `/etc/hosts`.
     private static final InetAddress DEBIAN_SELF = InetAddress.ofLiteral("127.0.1.1");
 
     private SystemResolver() {}
+
+    /// A further alternative for a pattern: the text of an error of glibc in the language of this host.
+    @SuppressWarnings("restricted")
+    private static String orTranslation(int error) {
+        try {
+            MemorySegment text =
+                    (MemorySegment) function("gai_strerror", ADDRESS, JAVA_INT).invokeExact(error);
+            byte[] bytes =
+                    text.reinterpret(MAX_MESSAGE_BYTES).getString(0, ISO_8859_1).getBytes(ISO_8859_1);
+            return "|" + Pattern.quote(new String(bytes, Charset.forName(System.getProperty("native.encoding"))));
+        } catch (Throwable unavailable) {
+            return "";
+        }
+    }
 
     /// @see HostCache.Resolver#resolve
     static List<InetAddress> resolve(String name, String ownAddress) throws IOException {

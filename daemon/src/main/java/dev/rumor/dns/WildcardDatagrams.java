@@ -1,5 +1,6 @@
 package dev.rumor.dns;
 
+import static dev.rumor.net.NativeFunctions.function;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -16,8 +17,6 @@ import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.net.InetSocketAddress;
@@ -29,8 +28,8 @@ import org.slf4j.Logger;
 /// `IP_PKTINFO` of `recvmsg` to `sendmsg`; see ip(7) and ipv6(7).
 final class WildcardDatagrams implements EpollIoHandle {
 
-    private static final MethodHandle RECVMSG = function("recvmsg");
-    private static final MethodHandle SENDMSG = function("sendmsg");
+    private static final MethodHandle RECVMSG = function("recvmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
+    private static final MethodHandle SENDMSG = function("sendmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
 
     private static final int IPPROTO_IP = 0;
     private static final int IP_PKTINFO = 8;
@@ -69,14 +68,6 @@ final class WildcardDatagrams implements EpollIoHandle {
         envelope.set(JAVA_LONG, MSG_IOVLEN, 1);
         envelope.set(ADDRESS, MSG_CONTROL, envelope.asSlice(CMSG));
         envelope.set(ADDRESS, IOV_BASE, payload);
-    }
-
-    @SuppressWarnings("restricted")
-    private static MethodHandle function(String name) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
     }
 
     /// The loop closes the socket when it ends.
