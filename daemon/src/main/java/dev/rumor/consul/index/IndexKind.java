@@ -19,6 +19,10 @@ public enum IndexKind {
     /// A longer step makes equal indexes on two daemons less likely, and exhausts the range sooner.
     private static final int MAX_STEP = 64;
 
+    /// For a switch between daemons, in the lower half of the range. A client that gets beyond it switches so often
+    /// that its next switch soon shows a change that equal indexes have hidden.
+    private static final int MAX_SWITCH_STEP = 1 << 16;
+
     boolean identifies(long known, ContentVersion version) {
         return this == PORTABLE
                 ? known != 0 && fingerprint(known) == fingerprint(version.hash())
@@ -26,7 +30,10 @@ public enum IndexKind {
     }
 
     /// The index for a client that lacks this version. If no higher index exists, the lower one makes it start again.
-    long after(long known, ContentVersion version) {
+    ///
+    /// @param isForeign whether another daemon may have sent `known`
+    long after(long known, boolean isForeign, ContentVersion version) {
+        int step = isForeign && known < MAX_COUNTED / 2 ? MAX_SWITCH_STEP : MAX_STEP;
         long own = version.modified();
         return switch (this) {
             case EXACT -> own;
@@ -36,7 +43,7 @@ public enum IndexKind {
             case COUNTED ->
                 own > known || known > MAX_COUNTED - MAX_STEP
                         ? own
-                        : known + 1 + Math.floorMod(ContentHash.add(version.hash(), own) - known, MAX_STEP);
+                        : known + 1 + Math.floorMod(ContentHash.add(version.hash(), own) - known, step);
         };
     }
 

@@ -89,7 +89,7 @@ public final class IssuedIndexes {
         long known = client.known();
         boolean isCounted = kind == IndexKind.COUNTED;
         boolean keepsIndex = client.has(version) && (!isCounted || known >= version.modified());
-        long index = keepsIndex ? known : kind.after(known, version);
+        long index = keepsIndex ? known : kind.after(known, client.hash().isEmpty(), version);
         // One index must not stand for two results of a query.
         while (isCounted && index < IndexKind.MAX_COUNTED && standsForAnother(client.query(), index, version)) {
             index++;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class CountedNumberingTest {
@@ -86,6 +87,38 @@ class CountedNumberingTest {
         IssuedIndexes.Answer answer = answer(last, next);
         assertThat(answer.index()).isEqualTo(1);
         assertThat(answer.ofRow(next.modified())).isEqualTo(last + 1);
+    }
+
+    /// A watcher that moved on to the second daemon would be held there with the older result.
+    @Test
+    void twoDaemonsRarelyRaiseOneIndexToTheSameNumberForDifferentResults() {
+        Random random = new Random(1);
+        int equal = 0;
+        for (int k = 0; k < 10_000; k++) {
+            long known = random.nextLong(1 << 24, 1 << 28);
+            IssuedIndexes other = new IssuedIndexes();
+            long first = other.answer(
+                            other.find(IndexKind.COUNTED, 1, known), new ContentVersion(random.nextLong(), 5, 5))
+                    .index();
+            equal += first
+                            == answer(known, new ContentVersion(random.nextLong(), 9, 9))
+                                    .index()
+                    ? 1
+                    : 0;
+        }
+        assertThat(equal).isLessThan(3);
+    }
+
+    @Test
+    void aMillionSwitchesBetweenDaemonsLeaveMuchOfTheRange() {
+        List<IssuedIndexes> daemons = List.of(issued, new IssuedIndexes());
+        long index = 1 << 28;
+        for (int k = 0; k < 1_000_000; k++) {
+            IssuedIndexes daemon = daemons.get(k % 2);
+            index = daemon.answer(daemon.find(IndexKind.COUNTED, 1, index), new ContentVersion(7, 1, 1 + k % 2))
+                    .index();
+        }
+        assertThat(index).isBetween(1L << 30, (1L << 30) + 33_000_000);
     }
 
     @Test
