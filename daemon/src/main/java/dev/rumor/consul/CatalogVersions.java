@@ -8,6 +8,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.Numbering;
+import dev.rumor.consul.index.PortableNumbering;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,23 +24,33 @@ record CatalogVersions(Numbering numbering, long query) {
 
     ContentVersion ofNode(CatalogMember member, Optional<ExternalNode> external) {
         int content = Objects.hash(member.origin(), member.address(), member.tags(), external);
-        return row(add(NODE, member.name()), content, member.written());
+        return row(add(NODE, member.name()), content, time(member.written(), member.isExternal()));
     }
 
     ContentVersion ofInstance(ServiceInstance instance) {
         long id = add(add(INSTANCE, instance.member().name()), instance.id());
-        return row(id, Objects.hash(instance.definition(), instance.address()), instance.written());
+        return row(
+                id,
+                Objects.hash(instance.definition(), instance.address()),
+                time(instance.written(), instance.member().isExternal()));
     }
 
     ContentVersion ofCheck(CheckRow check, String definition) {
         CheckState state = check.state();
         long id = add(add(check.isPresumed() ? PRESUMED_CHECK : CHECK, check.node()), state.id());
         return row(
-                id, Objects.hash(state.status().ordinal(), state.output(), state.notes(), definition), check.written());
+                id,
+                Objects.hash(state.status().ordinal(), state.output(), state.notes(), definition),
+                time(check.written(), state.kind().equals(ExternalNode.Check.KIND)));
     }
 
     ContentVersion ofResult(long hash, Instant written) {
         return numbering.result(query, hash, written);
+    }
+
+    /// Of several equal writes of an external row, each daemon keeps the time of the first one that it has seen.
+    private Instant time(Instant written, boolean isExternal) {
+        return isExternal && numbering == PortableNumbering.INSTANCE ? Instant.EPOCH : written;
     }
 
     private ContentVersion row(long id, int content, Instant written) {

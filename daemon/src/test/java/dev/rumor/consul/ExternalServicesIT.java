@@ -218,6 +218,19 @@ class ExternalServicesIT {
     }
 
     @Test
+    void aRepeatedRegistrationHasTheSamePortableIndexAtAMemberThatMissedTheFirst() throws IOException {
+        AgentClient first = start("n1", "consul-indexes=portable");
+        for (int k = 0; k < 2; k++) {
+            first.put(REGISTER, onDb(LEDGER + ",'Check':{'Name':'up','ServiceID':'ledger'}"));
+        }
+        AgentClient second = start("n2", "consul-indexes=portable", seeds(first));
+        await().until(() -> second.get(HEALTH).json().size() == 1);
+
+        Answer answer = first.get(HEALTH);
+        assertThat(second.get(HEALTH + "?wait=1ms&index=" + answer.index())).isEqualTo(answer);
+    }
+
+    @Test
     void aFullNodeStillAcceptsAStatusAndARemoval() throws IOException {
         AgentClient agent = start("n1", "key-capacity=1MiB");
         agent.put(REGISTER, onDb("'Check':{'Name':'up','Status':'passing'}"));
