@@ -9,6 +9,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.consul.index.ContentHash;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,8 +30,16 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
 
     QueryResult health() {
         boolean onlyPassing = selection.wantsOnlyPassing();
-        Stream<ServiceInstance> rows = instances().filter(each -> !onlyPassing || each.status() == CheckStatus.PASSING);
-        return list(shapes.health, rows.filter(selection::hasTags), serviceWritten());
+        List<ServiceInstance> rows = new ArrayList<>();
+        instances().filter(selection::hasTags).forEach(each -> {
+            if (!onlyPassing || each.status() == CheckStatus.PASSING) {
+                rows.add(each);
+            } else {
+                // A check can fail and pass again without a write, and must then have a new index.
+                CheckRow.affecting(each).forEach(shapes.versionOfCheck::apply);
+            }
+        });
+        return list(shapes.health, rows.stream(), serviceWritten());
     }
 
     QueryResult service() {

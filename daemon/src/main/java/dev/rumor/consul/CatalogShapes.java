@@ -49,6 +49,7 @@ final class CatalogShapes {
     final JsonShape<CatalogMember> node;
     final JsonShape<ServiceInstance> service;
     final JsonShape<CheckRow> check;
+    final Function<CheckRow, ContentVersion> versionOfCheck;
 
     /// An element of `/health/service`.
     final JsonShape<ServiceInstance> health;
@@ -57,7 +58,8 @@ final class CatalogShapes {
     final JsonShape<ServiceInstance> flat;
 
     CatalogShapes(String datacenter, CatalogVersions versions, ExternalFields external) {
-        check = check(row -> versions.ofCheck(row, external.definition(row)), external);
+        versionOfCheck = row -> versions.ofCheck(row, external.definition(row));
+        check = check(versionOfCheck, external);
         service = instanceFields(new ObjectShape<>(), "", versions)
                 .text("Service", ServiceInstance::name)
                 .nullIfEmpty("Meta", instance -> instance.definition().meta());

@@ -128,11 +128,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
         QueryResult result = values.hasNext() || key.isEmpty() && !watchesAll
                 ? new Listing(keys).encode(values)
                 : QueryResult.notFound(keys.numbering().result(id(), watchesAll ? view.hash() : 0, Instant.EPOCH));
-        keys.numbering()
-                .noteDeletions(
-                        key,
-                        each -> rights.allows(Rights.Action.GET, each)
-                                && view.get(each).isEmpty());
+        keys.noteDeletions(key, rights);
         return new Reading(result, () -> view.blockedUntil(view.awaitChange(watchesAll ? "" : key, true), key, true));
     }
 

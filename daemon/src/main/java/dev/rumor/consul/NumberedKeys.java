@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
+import dev.rumor.client.security.Rights;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.IndexKind;
 import dev.rumor.consul.index.Indexes;
@@ -30,6 +31,13 @@ record NumberedKeys(KeyView view, Numbering numbering) {
 
     ContentVersion versionOf(KeyPair pair) {
         return numbering.key(pair.key(), pair.hash(), pair.written());
+    }
+
+    /// See [Numbering#noteDeletions]. A key that the client may not read is not missing.
+    void noteDeletions(String prefix, Rights rights) {
+        numbering.noteDeletions(
+                prefix,
+                each -> rights.allows(Rights.Action.GET, each) && view.get(each).isEmpty());
     }
 
     ContentVersion versionOfMissing(String key) {

@@ -9,6 +9,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.index.ContentHash;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.index.Indexes;
 import dev.rumor.http.ApiResponse;
@@ -36,6 +37,7 @@ final class Transaction {
 
     private final NumberedKeys keys;
     private final Indexes indexes;
+    private final Rights rights;
     private final KeyView view;
     private final Instant now = Instant.now();
     private final boolean isReadOnly;
@@ -52,6 +54,7 @@ final class Transaction {
     Transaction(NumberedKeys keys, Indexes indexes, Rights rights, List<KeyOperation> operations) {
         this.keys = keys;
         this.indexes = indexes;
+        this.rights = rights;
         this.view = keys.view();
         this.isReadOnly = operations.stream().noneMatch(KeyOperation::isWrite);
         for (KeyOperation operation : operations) {
@@ -107,7 +110,14 @@ final class Transaction {
 
     /// Unlike a condition, this makes the client a user of the key.
     private Optional<KeyPair> read(String key) {
-        return writes.containsKey(key) ? find(key) : view.read(key).map(KeyPair::of);
+        if (writes.containsKey(key)) {
+            return find(key);
+        }
+        Optional<KeyPair> found = view.read(key).map(KeyPair::of);
+        if (found.isEmpty()) {
+            keys.versionOfMissing(key); // so that it gets new indexes if it returns with its old value
+        }
+        return found;
     }
 
     /// Empty if the key does not exist.
@@ -170,6 +180,9 @@ final class Transaction {
                 JsonBytes.checkSize((long) results.size() * KeyQuery.PAIR_BYTES);
             }
         });
+        // The numbering looks for deleted keys only if a key or the number of keys has changed.
+        keys.numbering().result(ContentHash.add(KeyQuery.idOf(prefix), rights.rules()), results.size() - start, now);
+        keys.noteDeletions(prefix, rights);
         writes.forEach(
                 (key, value) -> value.filter(any -> key.startsWith(prefix)).ifPresent(this::addResult));
         results.subList(start, results.size())

@@ -169,6 +169,41 @@ class IndexesIT {
         assertThat(writer.ok("PUT kv/a?cas=" + index + " 3").body()).isEqualTo("false");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "get-or-empty", "get-tree"})
+    void aKeyThatATransactionHasMissedReturnsWithNewIndexes(String verb) throws IOException {
+        ConsulPort port = start("n1", Map.of());
+        String read = "PUT txn [{'KV':{'Verb':'" + verb + "','Key':'a'}}]";
+        port.ok("PUT kv/a 1");
+        long before = all(port.ok(read), "ModifyIndex").getFirst();
+        port.ok("DELETE kv/a");
+        port.send(read);
+        port.ok("PUT kv/a 1");
+
+        assertThat(all(port.ok(read), "CreateIndex").getFirst()).isGreaterThan(before);
+    }
+
+    @Test
+    void anInstanceThatPassesAgainHasANewerRow(@TempDir Path directory) throws IOException {
+        ConsulPort first = start("n1", Map.of());
+        // With a third member, the first one does not become isolated.
+        start("n2", Map.of("seeds", seed(first)));
+        Map<String, String> settings = Map.of("data-dir", "" + directory, "seeds", seed(first));
+        start("n3", settings).ok("PUT agent/service/register {'Name':'web'}");
+        awaitPassing(first, 1);
+        started.getLast().close();
+        long without = awaitPassing(first, 0).index();
+        start("n3", settings);
+
+        assertThat(all(awaitPassing(first, 1), "ModifyIndex")).anyMatch(index -> index > without);
+    }
+
+    private static Answer awaitPassing(ConsulPort port, int count) {
+        return ConsulPort.EVENTUALLY.until(
+                () -> port.ok("GET health/service/web?passing"),
+                answer -> answer.json().size() == count);
+    }
+
     @Test
     void aTransactionReturnsTheIndexOfItsWrite() throws IOException {
         ConsulPort port = start("n1", Map.of());
