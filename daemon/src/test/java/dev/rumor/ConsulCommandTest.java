@@ -80,7 +80,7 @@ class ConsulCommandTest {
     void encryptionAloneLeavesTheApiOpenToLocalPrograms() throws IOException {
         write("a.hcl", "encrypt = \"s3cret\" server = true acl { enabled = false }");
         check().endsWithCode(0)
-                .contains("--secret-file=", "--consul-loopback-rights='get *")
+                .contains("--secret-file=", "--consul-loopback-rights='get *", "external * metrics", "'consul reload'")
                 .doesNotContain("--insecure", "s3cret");
     }
 
@@ -118,6 +118,12 @@ class ConsulCommandTest {
         Files.createDirectory(directory.resolve("client"));
         write(".web.hcl", "");
         check().endsWithCode(1).contains("no .json or .hcl file", "client/: ", ".web.hcl: ");
+    }
+
+    @Test
+    void anApiThatOtherHostsReachNeedsItsHostNames() throws IOException {
+        write("a.hcl", "client_addr = \"0.0.0.0\"");
+        check().endsWithCode(0).contains("--http-hosts");
     }
 
     @Test

@@ -16,10 +16,14 @@ record AgentProtection(AgentConfig config, MigrationReport report) {
             + " verify_incoming verify_incoming_https verify_incoming_rpc verify_outgoing verify_server_hostname"
             + " http_config.block_endpoints http_config.allow_write_http_from";
 
-    private static final String OPEN_API = "get * set * discover * register * read consul.event write consul.event";
+    private static final String OPEN_API =
+            "get * set * discover * register * external * metrics read consul.event write consul.event";
 
     /// Call this after the addresses are translated.
     void translate(List<String> seen) {
+        if (isReachable("consul-http")) {
+            report.add(Kind.NOTE, "if clients reach the Consul API by a name with a dot, add it to --http-hosts");
+        }
         List<String> signs = new ArrayList<>(signsIn(OF_CLIENTS));
         if (config.port("https", -1) > 0 || config.port("http", 8500) <= 0) {
             signs.add("ports");
@@ -63,7 +67,9 @@ record AgentProtection(AgentConfig config, MigrationReport report) {
         if (hasOpenApi) {
             report.set("consul-loopback-rights", OPEN_API);
             report.add(
-                    Kind.NOTE, "the files have no ACLs, so every program on this host gets --consul-loopback-rights");
+                    Kind.NOTE,
+                    "the files have no ACLs, so every program on this host gets --consul-loopback-rights;"
+                            + " 'consul reload' and 'consul leave' need a token with the right admin");
         } else {
             report.add(
                     Kind.NOTE,
