@@ -100,8 +100,9 @@ final class CheckOptions {
                 "thresholds" + needRuns);
         refuseIf(followsRedirects && kind != Kind.HTTP, "--follow-redirects needs --check-http");
         refuseIf(usesTls && kind == Kind.TTL, "--check-tls needs --check-grpc or --check-tcp");
+        // A redirect from HTTP to HTTPS changes the origin, and so drops the server name.
         refuseIf(
-                (skipsVerify || !serverName.isEmpty()) && !usesTls && !isHttps && !followsRedirects,
+                ((skipsVerify && !followsRedirects) || !serverName.isEmpty()) && !usesTls && !isHttps,
                 "--check-server-name and --check-skip-verify need --check-tls or an https:// URL");
         return checks.stream().map(this::withOptions).toList();
     }

@@ -146,6 +146,7 @@ class ServiceCommandsTest {
         "service add web --port 1 --check-tcp :1 --failures-before-warning 2, must not exceed",
         "service add web --port 1 --check-tcp :1 --follow-redirects, needs --check-http",
         "service add web --port 1 --check-grpc :1 --check-server-name a, need --check-tls",
+        "service add web --port 1 --check-http http://a/ --follow-redirects --check-server-name a, an https:// URL",
         "service add web --port 1 --tagged-address wan=a:b, needs HOST[:PORT] or a URL",
         "service maintenance, either ID or --all",
         "service report, either ID or --check",
