@@ -18,6 +18,9 @@ final class IniFile {
     private static final Pattern FLAG = Pattern.compile("([\\p{L}\\p{N}_.-]++)\\h*+([#;].*)?");
     private static final Pattern NO_CONTENT = Pattern.compile("\\h*+([#;].*)?", Pattern.DOTALL);
 
+    /// The space distinguishes an entry from a URL or an address in a list.
+    private static final Pattern NAME_WITH_COLON = Pattern.compile("\\h*+[\\p{L}\\p{N}_.-]++\\h*+:\\h");
+
     private final List<String> lines;
     private final ImportDialect dialect;
     private final ValueText values;
@@ -81,6 +84,7 @@ final class IniFile {
         if (SECTION.matcher(deeper.strip()).matches()) {
             return false;
         } else if (deeper.contains("=")
+                || NAME_WITH_COLON.matcher(deeper).lookingAt()
                 || (!isBlock && FLAG.matcher(deeper.strip()).matches())) {
             dialect.dependsOn(Rule.INDENTED, line + 1);
         }

@@ -176,6 +176,7 @@ class ImportFormatsTest {
         ini        | A=1¶B="pw;x" ;y    | pw;x    | --quotes=strip         | pw;x
         ini        | A=1¶B=%(A)s%%      | %(A)s%% | --references=expand    | 1%
         ini        | B=pw¶  C=1         | pw\\nC=1 | --indented=key        | pw
+        ini        | B: pw¶  C: 1       | pw\\nC: 1 | --indented=key       | pw
         """)
     void aDisputedLineHasAWarningAndAnOption(String format, String text, String usual, String option, String chosen)
             throws IOException {
