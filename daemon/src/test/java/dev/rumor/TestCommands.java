@@ -6,6 +6,7 @@ import dev.rumor.client.cli.ClientCommands;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestTimeout;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public final class TestCommands {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(1, List.of("--node", node.address().toString()));
+        all.addAll(1, List.of("--node", node.address().toString(), "--timeout", TestTimeout.OPTION));
         CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
         ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
         int code = CommandLineSetup.configure(rumor, stdio).execute(all.toArray(String[]::new));

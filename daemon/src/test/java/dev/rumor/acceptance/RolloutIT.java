@@ -159,6 +159,8 @@ class RolloutIT {
         daemons.getFirst().start();
         await().until(() -> follower.errorLines().contains("rumor: connected again"));
         try (RumorClient client = daemons.getLast().client()) {
+            await().until(() ->
+                    client.rollouts().stream().anyMatch(each -> each.id().equals(id)));
             client.promoteRollout(id);
         }
         assertThat(follower.exitCode()).as("%s", follower.errorLines()).isZero();
@@ -185,7 +187,13 @@ class RolloutIT {
         await(value)
                 .until(() ->
                         servers.values().stream().allMatch(each -> each.value().equals(value)));
-        try (RumorClient client = daemons.getFirst().client()) {
+        // The canary comes first, because another member can still show its status from before the failure.
+        awaitPassingChecks(daemons.get(1));
+        awaitPassingChecks(daemons.getFirst());
+    }
+
+    private static void awaitPassingChecks(DaemonProcess daemon) {
+        try (RumorClient client = daemon.client()) {
             await("passing checks")
                     .untilAsserted(() -> assertThat(client.instances("web"))
                             .filteredOn(ServiceInstance::isHealthy)

@@ -210,7 +210,10 @@ class WatchApplyIT {
         String failure = await().until(this::result, text -> text.contains("failed: "));
         String otherHost = "rumor-watch/" + prefix() + "n2";
         client.set(otherHost, failure.getBytes(UTF_8));
-        awaitLog("halted: the change has failed on n2");
+        // The second line shows that the first halted attempt has ended.
+        await().untilAsserted(() -> assertThat(watch.errorLines())
+                .filteredOn(line -> line.contains("halted: the change has failed on n2"))
+                .hasSizeGreaterThan(1));
         assertThat(result()).isEqualTo(failure);
         Files.createFile(home.resolve("repaired"));
         client.delete(otherHost);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,13 @@ class WatchFailoverIT {
             try (Program set = first.startCommand("set", "--ttl", "1h", "--wait", "2", "a", "on")) {
                 assertThat(set.exitCode()).isZero();
             }
-            try (Program watch =
-                    Program.startCommand(directory, "watch", "--node", first.address() + "," + second.address())) {
+            try (Program watch = Program.startCommand(
+                    directory,
+                    "watch",
+                    "--timeout",
+                    TestTimeout.OPTION,
+                    "--node",
+                    first.address() + "," + second.address())) {
                 await("the first value").until(() -> watch.outputLines().contains("a  on"));
                 first.kill();
                 set(second, "b", watch);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,18 +123,30 @@ class HostNamesTest {
     }
 
     @Test
-    void addressesSurviveAnOutageButNotTheirRemoval() throws IOException {
+    void addressesSurviveAnOutageButNotTheirRemoval() throws Exception {
         serve("b");
-        assertThat(ask(WEB, "A")).isEqualTo("192.0.2.8");
+        assertThat(askWithLookup()).isEqualTo("192.0.2.8");
         upstream.remove("b");
         clock.addAndGet(ENDLESS.toNanos());
-        assertThat(ask(WEB, "A")).isEqualTo("192.0.2.8");
+        assertThat(askWithLookup()).isEqualTo("192.0.2.8");
         upstream.put("b", "192.0.2.9");
         clock.addAndGet(ENDLESS.toNanos());
-        assertThat(ask(WEB, "A")).isEqualTo("192.0.2.9");
+        assertThat(askWithLookup()).isEqualTo("192.0.2.9");
         upstream.put("b", "");
         clock.addAndGet(HostCache.REFRESH.toNanos());
         await().until(() -> ask(WEB, "A").equals("b."));
+    }
+
+    /// Only the answer to a query that has waited shows that its lookup has ended.
+    private String askWithLookup() throws Exception {
+        gate = new CompletableFuture<>();
+        int before = asked.size();
+        FutureTask<String> answer = new FutureTask<>(() -> ask(WEB, "A"));
+        Thread.startVirtualThread(answer);
+        await().until(() -> asked.size() > before);
+        ask("unknown.rumor", "A"); // the loop has now deferred the first query
+        gate.complete(null);
+        return answer.get();
     }
 
     @Test

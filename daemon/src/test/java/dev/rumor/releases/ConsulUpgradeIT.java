@@ -1,6 +1,7 @@
 package dev.rumor.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.Address;
@@ -23,7 +24,7 @@ class ConsulUpgradeIT {
     void watchersWithIndexesOfTheOldReleaseMissNoChange(@TempDir Path directory) {
         Address consul = new Address("127.0.0.1", DaemonProcess.freePorts(1).getFirst());
         try (Host host = new Host(directory, "n1", "--data-dir=data", "--consul-http=" + consul)) {
-            host.start(Release.of("0.3")).awaitReady();
+            start(host, Release.of("0.3"));
             set(host, "changed/k", "old");
             set(host, "same/k", "old");
             Map<String, StrictWatcher> watchers = new HashMap<>();
@@ -33,7 +34,7 @@ class ConsulUpgradeIT {
             set(host, "changed/k", "missed");
             host.daemon().close();
 
-            host.start(Release.CURRENT).awaitReady();
+            start(host, Release.CURRENT);
             watchers.get("changed/").follow(consul, Map.of("k", "missed"));
             watchers.get("same/").poll(consul, "1ms");
             assertThat(watchers.get("same/").index()).isEqualTo(unchanged);
@@ -47,6 +48,12 @@ class ConsulUpgradeIT {
             fresh.follow(consul, Map.of("k", "old"));
             assertThat(fresh.index()).isLessThan(Integer.MAX_VALUE);
         }
+    }
+
+    /// The keys become readable after the daemon has reported its start.
+    private static void start(Host host, Release release) {
+        host.start(release).awaitReady();
+        await().until(() -> host.get("/v1/keys/missing").statusCode() == 404);
     }
 
     private static void set(Host host, String key, String value) {

@@ -38,8 +38,9 @@ class ScriptChecksTest {
     }
 
     private Result run(CheckDefinition check) {
-        scripts.start(check, result::complete);
-        return result.join();
+        CompletableFuture<Result> attempt = new CompletableFuture<>();
+        scripts.start(check, attempt::complete);
+        return attempt.join();
     }
 
     private static void awaitEnd(String pids) {
@@ -78,8 +79,11 @@ class ScriptChecksTest {
 
     @Test
     void theTimeoutKillsTheScript() {
-        Result late =
-                run(shell("trap '' TERM; echo $$; sleep 200 & echo $!; wait").withTimeout(Duration.ofMillis(300)));
+        CheckDefinition check =
+                shell("trap '' TERM; echo $$; sleep 200 & echo $!; wait").withTimeout(Duration.ofMillis(300));
+        // A slow shell is killed before it has printed both process ids.
+        Result late = await().atMost(Duration.ofMinutes(1))
+                .until(() -> run(check), each -> each.detail().lines().count() == 2);
         assertThat(late.status()).isEqualTo(CheckStatus.CRITICAL);
         assertThat(late.output()).startsWith("the script did not end within 300");
         awaitEnd(late.detail());
