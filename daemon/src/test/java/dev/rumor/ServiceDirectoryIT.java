@@ -170,7 +170,8 @@ class ServiceDirectoryIT {
         write("b.hcl", "service { name = 'b' }");
         write(
                 "both.hcl",
-                "check { name = 'a', service_id = 'a', ttl = '1h' } check { name = 'b', service_id = 'b', ttl = '1h' }");
+                "check { name = 'a', service_id = 'a', ttl = '1h' }"
+                        + " check { name = 'b', service_id = 'b', ttl = '1h' }");
         write("web.hcl", "service { name = 'web' }");
         write("script.hcl", "check { name = 'up', service_id = 'web', args = ['true'], interval = '1h' }");
         try (ServiceDirectory files = open()) {

@@ -39,8 +39,8 @@ public final class ConsulSettings {
                     "consul-indexes",
                     "KIND",
                     List.of(IndexKind.COUNTED, IndexKind.PORTABLE),
-                    "The indexes of the Consul API. Counted ones are small and always rise. Portable ones are valid on every"
-                            + " daemon, but too large for Micronaut and APISIX.")
+                    "The indexes of the Consul API. Counted ones are small and always rise. Portable ones are"
+                            + " valid on every daemon, but too large for Micronaut and APISIX.")
             .withComputedDefault("counted; portable with --consul-local-cas"));
 
     public static final Setting<Boolean> UNKNOWN_404 = GROUP.add(Setting.flag(
