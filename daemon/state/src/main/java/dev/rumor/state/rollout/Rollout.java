@@ -281,6 +281,11 @@ final class Rollout {
         return cause == RolloutEnd.Cause.COMPLETED && !definition.changedItems().isEmpty() ? endEntry() : null;
     }
 
+    /// Whether a member has undone the final write because it has lost a race. The undo of a client does not count.
+    boolean isUndone() {
+        return visible(RolloutKeys.undone(id)) != null;
+    }
+
     boolean isRunning() {
         return cause == null && whySuperseded().isEmpty();
     }

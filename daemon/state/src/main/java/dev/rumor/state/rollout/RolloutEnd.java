@@ -39,7 +39,7 @@ public record RolloutEnd(
     public enum Cause {
         FAILED(Phase.FAILED),
         ABORTED(Phase.ABORTED),
-        /// The final write has lost against a concurrent write of one of its keys.
+        /// The final write has lost against a concurrent write of one of its keys, or against an end that is missing.
         CONFLICT(Phase.SUPERSEDED),
         COMPLETED(Phase.COMPLETED),
         /// The deadline has passed. The writer can be a member that is cut off and has missed the completion.

@@ -29,6 +29,7 @@ final class RolloutWriter {
     private static final long TURN_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final String CLEANUP = "";
+    private static final String UNKNOWN_RACE = "a concurrent abort, failure or write has undone the completion";
 
     private final ReplicaContext context;
     private final OwnRecords records;
@@ -113,6 +114,12 @@ final class RolloutWriter {
                 || cause == RolloutEnd.Cause.COMPLETED && rollout.hasLostToEarlierWrite(index.all())) {
             if (isAdvancer || own.equals(conflicts.get(rollout.id)) || hasTurn(rollout.id, own)) {
                 write(tally(rollout).end(RolloutEnd.Cause.CONFLICT, "a concurrent write has changed one of the keys"));
+            }
+        } else if (rollout.isUndone()) {
+            // The end that has caused the undo can be lost with the log of another member. If an abort or a failure
+            // is only late, it takes precedence over this end.
+            if (hasTurn(rollout.id, own)) {
+                write(tally(rollout).end(RolloutEnd.Cause.CONFLICT, UNKNOWN_RACE));
             }
         } else if (rollout.isRunning()) {
             boolean isOverdue = rollout.isOverdue(own, context.nanos(), context.wallMillis());

@@ -343,6 +343,33 @@ class RolloutEngineTest {
         assertThat(canary.conflicts).contains("new < old");
     }
 
+    /// Only the starter receives the abort, and both hosts are cut off after the others have received the undo.
+    private void spreadUndoWithoutAbort() {
+        finishWithoutThird(() -> third.submit(third.engine().abort("r", BY)));
+        starter.receive(third);
+        cluster.run(1);
+        cluster.cut(starter);
+        cluster.run(10);
+    }
+
+    @Test
+    void an_undone_rollout_does_not_stay_completed_if_its_abort_is_lost() {
+        spreadUndoWithoutAbort();
+        assertThat(cluster.values("k")).containsOnly("old");
+        for (Host each : List.of(canary, second)) {
+            assertThat(status(each).phase()).isEqualTo(Phase.SUPERSEDED);
+            assertThat(status(each).reason()).contains("undone");
+        }
+    }
+
+    @Test
+    void an_abort_that_arrives_after_its_undo_is_still_the_cause() {
+        spreadUndoWithoutAbort();
+        cluster.heal();
+        assertEnded(Phase.ABORTED, "old");
+        assertThat(status(canary).reason()).isEqualTo("aborted by ops: why");
+    }
+
     @Test
     void an_undo_does_not_replace_a_plain_write_that_it_has_not_seen() {
         finishWithoutThird(() -> third.submit(third.engine().abort("r", BY)));
