@@ -283,7 +283,7 @@ final class AntiEntropy {
                 - (routes.usesCheckpoints() ? TREE_DELIVERY_MILLIS : DELIVERY_MILLIS)
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
-        // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
+        // Older releases count an equal hash as a receipt. A different one makes the peer ask for the details.
         boolean isUnconfirmed = !routes.usesCheckpoints() && logs.hasUnconfirmedRecords(membership.activeHash());
         long vector = logs.vectorHash(cutoff) + (isUnconfirmed ? UNCONFIRMED : 0);
         context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));

@@ -362,7 +362,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Digest digest -> {
                 Member member = membership.get(link.hello.origin());
                 if (antiEntropy.received(link, digest) && member != null) {
-                    receipts.hasSameRecords(member);
+                    receipts.receivedEqualDigest(link, member);
                 }
                 if (settings.hasConnections() && antiEntropy.hasSameEntries(digest)) {
                     links.memberListConfirmed();

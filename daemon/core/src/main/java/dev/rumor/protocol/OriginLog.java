@@ -78,6 +78,9 @@ final class OriginLog {
     /// The last stored record when the collector last checked for lost receipts.
     long expected;
 
+    /// When the members last got a reason to send receipts, such as new records or another route.
+    long receiptsExpectedSince;
+
     /// The oldest and newest announcements of the collector about records that this node has not received yet.
     List<Message.Commit> announcements = List.of();
 

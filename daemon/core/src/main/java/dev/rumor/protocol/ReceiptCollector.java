@@ -75,6 +75,7 @@ final class ReceiptCollector {
 
     /// This node has stored more records of this log, or has lost some.
     void stored(OriginLog log) {
+        log.receiptsExpectedSince = context.now();
         if (!log.announcements.isEmpty()) {
             List<Commit> announcements = log.announcements;
             log.announcements = List.of();
@@ -282,25 +283,12 @@ final class ReceiptCollector {
         }
     }
 
-    /// The member has stored the same records as this node. This replaces receipts that were lost.
-    void hasSameRecords(Member member) {
-        if (routes.usesCheckpoints()) {
-            return;
+    /// The logs of the member end at the same positions as those of this node. That is no receipt: a digest does not
+    /// show the gaps of a member that uses the tree, or the gaps that another collector has committed.
+    void receivedEqualDigest(Link link, Member member) {
+        if (!routes.usesCheckpoints() && member.isActive()) {
+            queries.askForOverdue(link, member);
         }
-        if (!member.isActive()) {
-            return; // it can have skipped committed records, which its digest does not show
-        }
-        List<Message.Stored> vector = new ArrayList<>();
-        for (OriginLog log : logs.all()) {
-            if (needsReceipts(log)) {
-                if (routes.collects(log.origin) && log.committedHash != membership.activeHash()) {
-                    // The member can have joined after these records were trimmed.
-                    log.memberGaps.addUnknown(log.positions.begin().number());
-                }
-                vector.add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
-            }
-        }
-        inferReceipts(member, vector);
     }
 
     // --- commits

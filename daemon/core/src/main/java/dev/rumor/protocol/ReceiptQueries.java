@@ -18,6 +18,9 @@ final class ReceiptQueries {
 
     private static final long QUERY_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /// Members report their records within one second. An earlier question would cost a version vector for nothing.
+    private static final long OVERDUE_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final Context context;
     private final Logs logs;
     private final Routing routes;
@@ -77,7 +80,24 @@ final class ReceiptQueries {
                 }
             }
         }
-        messages.forEach((link, stored) -> context.send(link, new Message.Vector(stored, false, true, false)));
+        messages.forEach(this::ask);
+    }
+
+    /// Asks a member that has reached the end of all logs, without waiting for the next round of questions.
+    void askForOverdue(Link link, Member member) {
+        List<Message.Stored> overdue = logs.all().stream()
+                .filter(log -> log.needsReceipts(membership.activeHash()) && routes.collects(log.origin))
+                .filter(log -> context.now() - log.receiptsExpectedSince >= OVERDUE_NANOS)
+                .filter(log -> table.storedBy(member, log) < log.stored().number())
+                .map(log -> log.toStored().withoutCommit())
+                .toList();
+        if (!overdue.isEmpty()) {
+            ask(link, overdue);
+        }
+    }
+
+    private void ask(Link link, List<Message.Stored> stored) {
+        context.send(link, new Message.Vector(stored, false, true, false));
     }
 
     private boolean lacksReceipt(OriginLog log, Origin peer) {

@@ -29,6 +29,59 @@ class ChangingMembersTest {
         return host.sent(Message.Digest.class).getLast();
     }
 
+    /// Answers the question of the node: [ScriptedPeers#A] has skipped this run.
+    private void answerWithGap(Run run) {
+        assertThat(peers.sentTo(A, Message.Vector.class)).anyMatch(ChangingMembersTest::asksForReceipts);
+        Message.Skipped gap = new Message.Skipped(0, run.end().number());
+        Message.Stored stored = new Message.Stored(run.origin(), run.end(), Position.START, 0, 0, run.end(), gap, 0);
+        peers.send(A, new Message.Vector(List.of(stored), true, false, true));
+    }
+
+    private static boolean asksForReceipts(Message.Vector vector) {
+        return vector.isAnswerRequired() && !vector.isComplete();
+    }
+
+    private List<String> missingAt(Run run) {
+        host.handle(new Event.StatusRequested(2, run.origin(), run.end().number()));
+        return host.effects(Effect.ReportStatus.class).getLast().status().missing();
+    }
+
+    /// A peer with a longer member list can use the tree, in which a digest does not show gaps.
+    @Test
+    void an_equal_digest_does_not_confirm_a_record_that_the_peer_has_skipped() {
+        peers.connect(A);
+        peers.sendEntries(A, younger(A));
+        Run run = peers.broadcast(9, Quorum.ALL);
+
+        peers.send(A, nextDigest());
+        assertThat(missingAt(run)).containsExactly("a");
+        answerWithGap(run);
+
+        assertThat(missingAt(run)).containsExactly("a");
+        assertThat(host.effects(Effect.Confirm.class)).isEmpty();
+    }
+
+    @Test
+    void an_equal_digest_causes_a_question_only_while_a_receipt_is_overdue() {
+        peers.connect(A);
+        peers.sendEntries(A, younger(A), younger(B));
+        Run run = peers.broadcast(9, Quorum.ONE);
+        TestHost.pass(Duration.ofMillis(1_900), host);
+        Message.Digest digest = host.sent(Message.Digest.class).getLast();
+        peers.send(A, digest);
+        assertThat(peers.sentTo(A, Message.Vector.class)).noneMatch(ChangingMembersTest::asksForReceipts);
+
+        peers.pass(1);
+        peers.send(A, digest);
+        peers.offer(A, run.origin(), run.end());
+        peers.send(A, digest);
+
+        assertThat(peers.sentTo(A, Message.Vector.class))
+                .filteredOn(ChangingMembersTest::asksForReceipts)
+                .hasSize(1);
+        assertThat(missingAt(run)).containsExactly("b");
+    }
+
     @Test
     void a_digest_is_no_receipt_for_a_gap_that_was_committed_without_this_node() {
         Run skipped = TestHost.run(A, Position.START, 10, 1, 5);
@@ -53,6 +106,7 @@ class ChangingMembersTest {
         peers.sendEntries(A, younger(A));
 
         peers.send(A, nextDigest());
+        answerWithGap(run);
         peers.pass(6);
 
         Message.Commit commit =

@@ -633,6 +633,9 @@ class RegressionTest {
         send(new Message.Entries(List.of(member(PEER)), false));
         TestHost.pass(SECOND.multipliedBy(10), host);
         send(host.sent(Message.Digest.class).getLast());
+        Message.Vector question = host.sent(Message.Vector.class).getLast();
+        assertThat(question.isAnswerRequired()).isTrue();
+        send(new Message.Vector(question.stored(), true, false, true));
         TestHost.pass(SECOND.multipliedBy(6), host);
         assertThat(host.sent(Message.Commits.class).getLast().commits())
                 .extracting(Message.Commit::members)
