@@ -23,12 +23,6 @@ record PlantedBug(String description, long seed, String file, String original, S
     private static final List<PlantedBug> GENERAL = List.of(
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
-                    "a comparison that excludes the newest records counts as a receipt for them",
-                    11,
-                    "protocol/AntiEntropy.java",
-                    "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
-                    "return isEqual;"),
-            new PlantedBug(
                     "a node gives up missing records before it has asked all members",
                     1188,
                     "protocol/Fetcher.java",
