@@ -46,9 +46,9 @@ public final class KeyWorkload {
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
         readiness = new ReadinessChecker(simulation);
         reappearance = new ReappearanceChecker(simulation, history);
-        convergence = new MapConvergence(
-                simulation, history, lifetimes, isNearLimit ? (keys + 1) / 2 : TombstoneRetention.KEPT);
         lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes, strangers);
+        convergence = new MapConvergence(
+                simulation, history, lifetimes, lostWrites, isNearLimit ? (keys + 1) / 2 : TombstoneRetention.KEPT);
         List.of(
                         history,
                         holders,

@@ -30,10 +30,7 @@ final class LostWriteCheck {
             KeyEntry entry = simulation.host(0).replica().map().get(key);
             KeyWrite current = entry == null ? null : history.find(entry);
             for (KeyWrite write : history.of(key)) {
-                if (write.isAcknowledged
-                        && holders.survives(write)
-                        && (current == null || current.original != write)
-                        && !isUndecidable(write)) {
+                if (needsExplanation(write, current)) {
                     if (current == null) {
                         checkAbsent(write);
                     } else {
@@ -43,6 +40,24 @@ final class LostWriteCheck {
                 }
             }
         }
+    }
+
+    /// Whether another write is lost if this value remains.
+    boolean isOutdated(KeyEntry entry) {
+        KeyWrite current = history.find(entry);
+        return history.of(entry.key()).stream()
+                .anyMatch(write -> needsExplanation(write, current) && !mayReplace(current, write));
+    }
+
+    private boolean needsExplanation(KeyWrite write, KeyWrite current) {
+        return write.isAcknowledged
+                && holders.survives(write)
+                && (current == null || current.original != write)
+                && !isUndecidable(write);
+    }
+
+    private boolean mayReplace(KeyWrite current, KeyWrite write) {
+        return current.isNewerThan(write) ? !undoes(current, write) : hasOutlivedTombstone(current, write);
     }
 
     /// After a fork, the number of a write does not show whether a node has applied it. If the node has also removed
@@ -76,7 +91,7 @@ final class LostWriteCheck {
 
     private void checkReplaced(KeyWrite write, KeyWrite current) {
         Violation.unless(
-                current.isNewerThan(write) ? !undoes(current, write) : hasOutlivedTombstone(current, write),
+                mayReplace(current, write),
                 write.isDeletion()
                         ? "a deleted key has returned: %s was followed by %s"
                         : "the write %s was lost: its key has the older value %s",

@@ -25,15 +25,22 @@ final class MapConvergence {
     private final Simulation simulation;
     private final KeyHistory history;
     private final Lifetimes lifetimes;
+    private final LostWriteCheck lostWrites;
 
     private final int roomForEntries;
 
     /// @param roomForEntries only a map with fewer entries may keep its tombstones
-    MapConvergence(Simulation simulation, KeyHistory history, Lifetimes lifetimes, int roomForEntries) {
+    MapConvergence(
+            Simulation simulation,
+            KeyHistory history,
+            Lifetimes lifetimes,
+            LostWriteCheck lostWrites,
+            int roomForEntries) {
         this.roomForEntries = roomForEntries;
         this.simulation = simulation;
         this.history = history;
         this.lifetimes = lifetimes;
+        this.lostWrites = lostWrites;
     }
 
     void await() {
@@ -77,9 +84,13 @@ final class MapConvergence {
                 : entry.isHidden() || hasEnded(host, entry);
     }
 
+    /// A wrong clock explains why other hosts lack a value, but not why this host lacks a newer write.
     private KeyEntry find(SimulatedHost host, String key) {
         KeyEntry entry = host.replica().map().find(key);
-        return entry == null || lifetimes.mayHaveExpiredEarly(entry.lifetime()) ? null : entry;
+        if (entry == null || !lifetimes.mayHaveExpiredEarly(entry.lifetime())) {
+            return entry;
+        }
+        return entry.isVisible() && lostWrites.isOutdated(entry) ? entry : null;
     }
 
     private static boolean isSame(KeyEntry one, KeyEntry other) {
