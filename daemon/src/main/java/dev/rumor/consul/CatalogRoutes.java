@@ -87,7 +87,9 @@ final class CatalogRoutes {
         @Override
         public long id() {
             long path = ContentHash.add(request.route().hashCode(), request.name());
-            return ContentHash.add(ContentHash.add(path, selection.hashCode()), rights);
+            long question = ContentHash.add(path, selection.hashCode());
+            // Most reads see the whole result, and need not hash the rules.
+            return rights.equals(Rights.ALL.rules()) ? ContentHash.add(question, 1) : ContentHash.add(question, rights);
         }
 
         @Override

@@ -85,12 +85,14 @@ public record Route(
             if (start > requested.length()) {
                 return null;
             }
-            int slash = segment.equals(REST) ? -1 : requested.indexOf('/', start);
-            int end = slash < 0 ? requested.length() : slash;
+            int end = start + segment.length();
             if (segment.equals(ANY) || segment.equals(REST)) {
+                int slash = segment.equals(REST) ? -1 : requested.indexOf('/', start);
+                end = slash < 0 ? requested.length() : slash;
                 parameters = parameters.isEmpty() ? new ArrayList<>() : parameters;
                 parameters.add(requested.substring(start, end));
-            } else if (end - start != segment.length() || !requested.startsWith(segment, start)) {
+            } else if (end < requested.length() && requested.charAt(end) != '/'
+                    || !requested.startsWith(segment, start)) {
                 return null;
             }
             start = end + 1;

@@ -54,6 +54,9 @@ public final class IssuedIndexes {
 
     /// @param query a hash of the question. A collision only causes an early answer
     public synchronized Position find(IndexKind kind, long query, long known) {
+        if (known == 0) {
+            return new Position(kind, query, 0, OptionalLong.empty(), false);
+        }
         Issue issue = new Issue(query, known);
         Long ofRaised = raised.get(issue);
         Long hash = ofRaised == null ? own.get(issue) : ofRaised;
