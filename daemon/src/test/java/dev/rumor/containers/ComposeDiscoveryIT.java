@@ -44,11 +44,7 @@ class ComposeDiscoveryIT {
         await("Traefik")
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(pages(traefik)).hasSameElementsAs(expected));
-        // Traefik shows an earlier catalogue, and a late heartbeat can have changed it since.
-        await("DNS")
-                .ignoreExceptionsInstanceOf(Docker.CommandFailedException.class)
-                .untilAsserted(() -> assertThat(instances.getFirst().fetch("web.service.consul", "8080/"))
-                        .hasSameElementsAs(expected));
+        assertThat(instances.getFirst().fetch("web.service.consul", "8080/")).hasSameElementsAs(expected);
     }
 
     /// Traefik uses the instances in turn, so these requests reach all of them.
