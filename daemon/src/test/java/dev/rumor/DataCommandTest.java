@@ -111,7 +111,7 @@ class DataCommandTest {
         writeKeysAndTrimTheLog();
         byte[] store = Files.readAllBytes(data.resolve("keys.db"));
 
-        assertFails(run("downgrade"), "the cluster version is 0.4");
+        assertFails(run("downgrade"), "the cluster version is 0.5");
         assertThat(run("accept-loss", "--yes"))
                 .isEqualTo(new Result(0, "n1 has lost no keys; nothing was changed\n", ""));
 
@@ -163,12 +163,12 @@ class DataCommandTest {
         assertThat(keys(node)).containsExactly("d");
     }
 
-    /// Leaves a lone node of version 0.4 whose store has the only copy of three keys.
+    /// Leaves a lone node of version 0.5 whose store has the only copy of three keys.
     private void writeKeysAndTrimTheLog() throws IOException {
         try (Rumor node = start();
                 RumorClient client = connect(node)) {
             try (Rumor other = nodes.start("n2", node)) {
-                await().until(() -> node.versions().cluster().equals("0.4") && TestNodes.seesCompleteCluster(other, 2));
+                await().until(() -> node.versions().cluster().equals("0.5") && TestNodes.seesCompleteCluster(other, 2));
             }
             Stream.of("a", "b", "c", "deleted").forEach(key -> set(node, key));
             client.delete("deleted");

@@ -68,7 +68,7 @@ class SampleDataTest {
             // The version rises further when the last member has started.
             assertThat(node.versions().cluster())
                     .as("0.2 refuses migrated records")
-                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.4"));
+                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.5"));
         }
         awaitCommitted();
         for (Rumor node : nodes.all()) {
@@ -266,7 +266,7 @@ class SampleDataTest {
         }
         await().until(() -> nodes.all().stream()
                 .allMatch(node -> TestNodes.seesCompleteCluster(node, 3)
-                        && node.versions().cluster().equals("0.4")));
+                        && node.versions().cluster().equals("0.5")));
         for (Rumor node : nodes.all()) {
             await().untilAsserted(() -> assertSameFields(print(node, "export"), notExpired(expected("export.jsonl"))));
             await().untilAsserted(() -> assertSameFields(

@@ -91,8 +91,8 @@ class ClusterVersionTest {
         assertThat(nodeFile()).contains("format=1\n");
 
         Rumor released = startOnDisk(Map.of("seeds", TestNodes.address(other)));
-        await().until(() -> released.versions().cluster().equals("0.4"));
-        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.4")));
+        await().until(() -> released.versions().cluster().equals("0.5"));
+        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.5")));
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
         released.close();
@@ -118,7 +118,7 @@ class ClusterVersionTest {
 
         Rumor released = startOnDisk(Map.of("seeds", seed));
         await().until(() -> Stream.of(other, joined, released)
-                .allMatch(each -> each.versions().cluster().equals("0.4")));
+                .allMatch(each -> each.versions().cluster().equals("0.5")));
         released.close();
         assertThat(nodeFile()).contains("format=4\n");
     }
@@ -163,7 +163,7 @@ class ClusterVersionTest {
             Rumor first = nodes.start("first", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
             Rumor second = nodes.start("second", first);
             await().until(() -> Stream.of(first, second)
-                    .allMatch(each -> each.versions().cluster().equals("0.4")));
+                    .allMatch(each -> each.versions().cluster().equals("0.5")));
         }
     }
 

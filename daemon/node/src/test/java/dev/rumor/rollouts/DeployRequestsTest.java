@@ -55,7 +55,7 @@ class DeployRequestsTest {
         Rumor second = NODES.start("second", node);
         for (Rumor each : List.of(node, second)) {
             until(() -> TestNodes.seesCompleteCluster(each, 2)
-                    && each.versions().cluster().equals("0.4"));
+                    && each.versions().cluster().equals("0.5"));
             openGate(Address.parse(TestNodes.address(each)));
         }
         client = RumorClient.connect(Address.parse(TestNodes.address(node)), OPTIONS, ClientIdentity.INSPECTING);
