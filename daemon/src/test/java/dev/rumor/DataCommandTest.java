@@ -116,7 +116,7 @@ class DataCommandTest {
                 .isEqualTo(new Result(0, "n1 has lost no keys; nothing was changed\n", ""));
 
         assertThat(data.resolve("keys.db")).hasBinaryContent(store);
-        assertThat(data.resolve("node")).content().contains("format=4");
+        assertThat(data.resolve("node")).content().contains("format=5");
         assertThat(data.resolve("state")).doesNotExist();
     }
 

@@ -19,7 +19,10 @@ import org.jspecify.annotations.NullMarked;
 public final class DirectoryFormat {
 
     /// The highest format that this release can open.
-    static final int NEWEST = 4;
+    static final int NEWEST = 5;
+
+    /// The first format with the store of the keys.
+    private static final int STORE = 4;
 
     private static final Pattern FORMAT = Pattern.compile("(?m)^\\s*format[\\s=:]+(\\d)");
     private static final Pattern VERSION = Pattern.compile("(?m)^cluster-version=0\\.(\\d)");
@@ -65,7 +68,13 @@ public final class DirectoryFormat {
 
     private synchronized void write(ClusterVersion version) throws IOException {
         if (saved.isBefore(version) && hasNodeFile()) {
-            setDigit(versionLine(), version.minor());
+            // The format comes first, because release 0.4 refuses a directory only for its format.
+            if (version.minor() > STORE || versionLine() == FORMAT) {
+                setDigit(FORMAT, version.minor());
+            }
+            if (hasVersionLine()) {
+                setDigit(VERSION, version.minor());
+            }
         }
         saved = saved.max(version);
     }
@@ -75,14 +84,14 @@ public final class DirectoryFormat {
     /// Whether the store has the keys, and not the files of earlier releases.
     public boolean hasStore() throws IOException {
         boolean hasOldFiles = disk.fileNames().stream().anyMatch(name -> name.equals("state") || name.equals("notes"));
-        return digit(FORMAT) == NEWEST && (hasVersionLine() || !hasOldFiles);
+        return digit(FORMAT) >= STORE && (hasVersionLine() || !hasOldFiles);
     }
 
     private boolean hasVersionLine() throws IOException {
         return VERSION.matcher(text()).find();
     }
 
-    /// From now on, earlier releases refuse the directory.
+    /// From now on, releases without the store refuse the directory.
     public void switchToStore() throws IOException {
         int minor = load(ClusterVersion.V0_2).minor();
         if (hasVersionLine()) {
@@ -92,7 +101,7 @@ public final class DirectoryFormat {
                     .getBytes(StandardCharsets.ISO_8859_1);
             disk.replace(DataDirectory.NODE_FILE, longer);
         }
-        setDigit(FORMAT, NEWEST);
+        setDigit(FORMAT, Math.max(STORE, minor));
     }
 
     /// From now on, the release of the cluster version opens the directory.
@@ -103,7 +112,7 @@ public final class DirectoryFormat {
     // --- digits
 
     private Pattern versionLine() throws IOException {
-        return digit(FORMAT) == NEWEST && hasVersionLine() ? VERSION : FORMAT;
+        return digit(FORMAT) == STORE && hasVersionLine() ? VERSION : FORMAT;
     }
 
     /// In this encoding, the index of a character is its position in the file.

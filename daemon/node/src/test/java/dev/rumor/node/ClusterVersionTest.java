@@ -96,7 +96,7 @@ class ClusterVersionTest {
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
         released.close();
-        assertThat(nodeFile()).contains("format=4\nname=durable\n");
+        assertThat(nodeFile()).contains("format=5\nname=durable\n");
     }
 
     @Test
@@ -120,7 +120,7 @@ class ClusterVersionTest {
         await().until(() -> Stream.of(other, joined, released)
                 .allMatch(each -> each.versions().cluster().equals("0.5")));
         released.close();
-        assertThat(nodeFile()).contains("format=4\n");
+        assertThat(nodeFile()).contains("format=5\n");
     }
 
     @Test
