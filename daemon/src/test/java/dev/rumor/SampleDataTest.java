@@ -264,6 +264,47 @@ class SampleDataTest {
                         .isEqualTo("0.3");
             }
         }
+        assertSameKeysServicesAndRollouts();
+    }
+
+    // --- release 0.4
+
+    @Test
+    void format4HasTheSameRecordsKeysHistoryRolloutsServicesAndRules() throws Exception {
+        sample = SampleData.unpack("format-4", temporary);
+        useCredentials(sample);
+        settings.putAll(Map.of("forget-after", "3650d", "retain-bytes", "256KiB", "retain-hard", "8MiB"));
+        for (String name : NAMES) {
+            settings.put("tag", "zone=z" + NAMES.indexOf(name));
+            assertSameFields(print(start(name), "read", "--json", "--topic=kept"), expected("read.jsonl"));
+        }
+        assertSameKeysServicesAndRollouts();
+        for (Rumor node : nodes.all()) {
+            assertSameFields(print(node, "schema", "list", "--json"), expected("schemas.jsonl"));
+        }
+    }
+
+    @Test
+    void aBackupOfFormat4HasEverythingThatDoesNotBelongToAMember() throws Exception {
+        sample = SampleData.unpack("format-4", temporary);
+        String backup = sample.resolve("keys.backup").toString();
+        Result restored = run(List.of("restore", backup, "--name=new", "--data-dir=" + sample.resolve("new")));
+        assertThat(restored.code).as(restored.errors).isZero();
+
+        Rumor node = start("new");
+
+        List<JsonNode> keys = notExpired(expected("export.jsonl")).stream()
+                .filter(key -> !key.has("while_up"))
+                .toList();
+        assertSameFields(print(node, "export"), keys);
+        assertSameFields(print(node, "schema", "list", "--json"), expected("schemas.jsonl"));
+        assertSameFields(print(node, "rollout", "list", "--json"), expected("rollouts.jsonl"));
+        assertThat(print(node, "service", "list", "--json").getFirst().findValuesAsText("id"))
+                .containsExactly("ledger");
+        assertSameHistory(node);
+    }
+
+    private void assertSameKeysServicesAndRollouts() throws IOException {
         await().until(() -> nodes.all().stream()
                 .allMatch(node -> TestNodes.seesCompleteCluster(node, 3)
                         && node.versions().cluster().equals("0.5")));
@@ -274,9 +315,13 @@ class SampleDataTest {
                     withoutCheckOutput(expected("services.jsonl"))));
             assertSameFields(print(node, "rollout", "list", "--json"), expected("rollouts.jsonl"));
         }
+        assertSameHistory(node("n1"));
+    }
+
+    private void assertSameHistory(Rumor node) throws IOException {
         for (String prefix : List.of("early", "late")) {
             assertSameFields(
-                    print(node("n1"), "history", "--json", "--prefix", prefix + "/"),
+                    print(node, "history", "--json", "--prefix", prefix + "/"),
                     expected("history-" + prefix + ".jsonl"));
         }
     }
@@ -360,11 +405,15 @@ class SampleDataTest {
     private record Result(int code, String output, String errors) {}
 
     private Result run(Rumor node, String... command) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--node", TestNodes.address(node)));
         arguments.addAll(credentials);
+        return run(arguments);
+    }
+
+    private Result run(List<String> arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
         Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
         int code = Main.commandLine(stdio, Map.of("XDG_STATE_HOME", temporary.toString()))
                 .execute(arguments.toArray(String[]::new));

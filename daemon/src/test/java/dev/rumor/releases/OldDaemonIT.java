@@ -158,6 +158,9 @@ class OldDaemonIT {
         if (!old.version().equals("0.2")) {
             cluster.run(CURRENT, host, "set", "kept", "stopped", "--message", "needs the cluster version 0.3");
         }
+        if (oldHasStoreAndDeployments()) {
+            cluster.run(CURRENT, host, "schema", "set", "needs-the-cluster-version-0.4", "--format=number");
+        }
         cluster.awaitVersion(List.of(host), old.version(), List.of());
         host.daemon().stop();
         changeKeys(old, host.start(old, SMALL_LOG), keys, "downgraded");
@@ -173,12 +176,21 @@ class OldDaemonIT {
             assertThat(refused.errorLines()).singleElement().asString().contains("is in use by another process");
         }
         host.close();
-        assertOldDaemonRefusesDirectoryOf(host);
+        if (oldHasStoreAndDeployments()) {
+            awaitKeys(List.of(host.start(old, SMALL_LOG).awaitReady()), keys);
+            host.close();
+        } else {
+            assertOldDaemonRefusesDirectoryOf(host);
+        }
         assertThat(CURRENT.run(directory, downgrade))
                 .singleElement()
                 .asString()
                 .startsWith("release " + old.version() + " can now open");
         awaitKeys(List.of(host.start(old, SMALL_LOG).awaitReady()), keys);
+    }
+
+    private boolean oldHasStoreAndDeployments() {
+        return !List.of("0.2", "0.3").contains(old.version());
     }
 
     /// Checks the keys, changes them, and waits until the log no longer has these changes.
@@ -228,8 +240,10 @@ class OldDaemonIT {
             assertRolloutIsRefused(lone, "needs the cluster version 0.3");
             assertRolloutIsRefused(n1, "without rollouts");
         } else {
-            assertRolloutIsRefused(lone, "needs the cluster version 0.4", "--service=web");
-            assertRolloutIsRefused(n1, "without deployments", "--service=web");
+            if (!oldHasStoreAndDeployments()) {
+                assertRolloutIsRefused(lone, "needs the cluster version 0.4", "--service=web");
+                assertRolloutIsRefused(n1, "without deployments", "--service=web");
+            }
             cluster.run(CURRENT, lone, "rollout", "start", "cluster", "9", "--stages=1,all", "--soak=100ms");
             awaitKeys(all, Map.of("lone", "1", "cluster", "9"));
             cluster.use(old, n1, client -> client.set("cluster", "2"));

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Upgrades five daemons of an earlier release one at a time, while clients of that release and of this version use
 /// all of them.
@@ -67,10 +69,12 @@ class RollingUpgradeIT {
         upgradeWithOneDowngrade();
     }
 
-    @Test
-    void aSecuredClusterOf03IsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost() throws IOException {
-        startCluster("0.3");
-        cluster.awaitVersion(hosts, "0.3", List.of());
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.4"})
+    void aSecuredClusterWithServicesIsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost(String version)
+            throws IOException {
+        startCluster(version);
+        cluster.awaitVersion(hosts, version, List.of());
         for (Host host : hosts) {
             cluster.run(old, host, "service", "add", "web", "--port=8080");
             hostsWithService.add(host);
