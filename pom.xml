@@ -118,7 +118,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- The rules for deterministic modules. -->
+        <!-- The rules for deterministic modules, and the report of CPU times. -->
         <groupId>dev.rumor</groupId>
         <artifactId>rumor-core</artifactId>
         <version>${project.version}</version>
@@ -448,7 +448,10 @@
             <!-- Ends a test that hangs. The configuration parameter interrupts a single method. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <properties>
-              <configurationParameters>junit.jupiter.execution.timeout.default = 10 m</configurationParameters>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.extensions.autodetection.enabled = true
+              </configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -464,7 +467,10 @@
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <properties>
-              <configurationParameters>junit.jupiter.execution.timeout.default = 10 m</configurationParameters>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.extensions.autodetection.enabled = true
+              </configurationParameters>
             </properties>
             <skipTests>${skipTests}</skipTests>
           </configuration>

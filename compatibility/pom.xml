@@ -91,6 +91,7 @@
           <classesDirectory>${daemon}/target/rumor.jar</classesDirectory>
           <testClassesDirectory>${daemon}/target/test-classes</testClassesDirectory>
           <additionalClasspathElements>
+            <element>${daemon}/core/target/test-classes</element>
             <element>${daemon}/node/target/test-classes</element>
           </additionalClasspathElements>
           <includes>
