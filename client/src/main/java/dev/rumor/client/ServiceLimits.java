@@ -209,9 +209,10 @@ public final class ServiceLimits {
 
     /// Rounds down to milliseconds, which is the precision of all formats.
     static Duration duration(String subject, Duration value, Duration min) {
-        require(
-                value.compareTo(min) >= 0 && value.compareTo(MAX_DURATION) <= 0,
-                subject + " must be between " + Quantity.format(min) + " and " + Quantity.format(MAX_DURATION));
+        if (value.compareTo(min) < 0 || value.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException(
+                    subject + " must be between " + Quantity.format(min) + " and " + Quantity.format(MAX_DURATION));
+        }
         return Duration.ofMillis(value.toMillis());
     }
 

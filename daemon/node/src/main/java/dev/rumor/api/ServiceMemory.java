@@ -71,7 +71,11 @@ public final class ServiceMemory {
     }
 
     private static long ofTexts(Collection<String> texts) {
-        return texts.stream().mapToLong(text -> 2 + 2L * text.length()).sum();
+        long bytes = 0;
+        for (String text : texts) {
+            bytes += 2 + 2L * text.length();
+        }
+        return bytes;
     }
 
     public static String describeExcess(long limit) {

@@ -32,6 +32,9 @@ final class CheckCipher {
     /// Null until the first check, so that a node without checks has no file.
     private byte @Nullable [] key;
 
+    /// Creating a cipher takes longer than encrypting a definition.
+    private @Nullable Cipher cipher;
+
     private volatile boolean isSaved;
 
     /// @param directory empty if the node keeps nothing on disk
@@ -49,7 +52,7 @@ final class CheckCipher {
         }
     }
 
-    byte[] encrypt(byte[] plain) {
+    synchronized byte[] encrypt(byte[] plain) {
         if (key == null) {
             key = random(KEY_BYTES);
         }
@@ -63,13 +66,13 @@ final class CheckCipher {
     }
 
     /// Empty if the bytes were not encrypted with the key of this directory.
-    Optional<byte[]> decrypt(byte[] encrypted) {
+    synchronized Optional<byte[]> decrypt(byte[] encrypted) {
         if (key == null || encrypted.length < NONCE_BYTES + TAG_BYTES) {
             return Optional.empty();
         }
         try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, key, encrypted);
-            return Optional.of(cipher.doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES));
+            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, encrypted)
+                    .doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES));
         } catch (GeneralSecurityException wrongKey) {
             return Optional.empty();
         }
@@ -99,8 +102,10 @@ final class CheckCipher {
         }
     }
 
-    private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    private Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
+        if (cipher == null) {
+            cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        }
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(8 * TAG_BYTES, nonce, 0, NONCE_BYTES));
         return cipher;
     }

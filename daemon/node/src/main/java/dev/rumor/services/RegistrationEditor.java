@@ -36,7 +36,8 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
                 .map(old ->
                         permitted(old).without(check -> !remains(check, others)).checks())
                 .orElse(List.of());
-        draft.put(permitted(new Registration(service.withChecks(List.of()), isFromFile, Map.of(), kept)));
+        Registration instance = permitted(new Registration(service.withChecks(List.of()), isFromFile, Map.of(), kept));
+        draft.put(instance);
         if (draft.instanceCount() > ServiceLimits.MAX_INSTANCES) {
             throw new NodeException(
                     ErrorCode.QUOTA,
@@ -48,8 +49,10 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
             String id = check.id().isEmpty() ? "service:" + service.id() + suffix : check.id();
             String name = check.name().isEmpty() ? "Service '" + service.name() + "' check" : check.name();
             requireOnce(ids.add(id), "check", id);
-            putCheck(check.withId(id).withName(name).withServiceId(service.id()), false, isFromFile, previous);
+            CheckDefinition named = check.withId(id).withName(name).withServiceId(service.id());
+            instance = withCheck(instance, named, false, isFromFile, previous);
         }
+        draft.put(instance);
         draft.requireMemory();
     }
 
@@ -80,7 +83,15 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
 
     private void putCheck(
             CheckDefinition check, boolean isSeparate, boolean isFromFile, Optional<Registration> previous) {
-        Registration owner = existing(check.serviceId());
+        draft.put(withCheck(existing(check.serviceId()), check, isSeparate, isFromFile, previous));
+    }
+
+    private Registration withCheck(
+            Registration owner,
+            CheckDefinition check,
+            boolean isSeparate,
+            boolean isFromFile,
+            Optional<Registration> previous) {
         String id = check.id();
         if (id.equals("serfHealth") || id.equals(MEMBER_MAINTENANCE) || id.startsWith(SERVICE_MAINTENANCE)) {
             throw invalid("the check id '" + id + "' is reserved");
@@ -105,7 +116,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
         if (changed.without(each -> each.state().isMaintenance()).checks().size() > ServiceLimits.MAX_CHECKS) {
             throw invalid("an instance or a member can have at most " + ServiceLimits.MAX_CHECKS + " checks");
         }
-        draft.put(changed);
+        return changed;
     }
 
     boolean removeCheck(String id) {
