@@ -69,7 +69,7 @@ class VersionExchangeTest {
 
         try (RumorClient client = connect()) {
             assertThatThrownBy(() -> client.diagnose("n1"))
-                    .hasMessageEndingWith("without details of members; upgrade it to 0.4")
+                    .hasMessageEndingWith("without details of members; upgrade it to 0.5")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }
@@ -80,7 +80,7 @@ class VersionExchangeTest {
 
         try (RumorClient client = connect()) {
             assertThatThrownBy(client::rollouts)
-                    .hasMessageEndingWith("without rollouts; upgrade it to 0.4")
+                    .hasMessageEndingWith("without rollouts; upgrade it to 0.5")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }
@@ -99,7 +99,7 @@ class VersionExchangeTest {
                     () -> client.usage("a", false),
                     client::schemas);
             requests.forEach(each -> assertThatThrownBy(each)
-                    .hasMessageEndingWith("upgrade it to 0.4")
+                    .hasMessageEndingWith("upgrade it to 0.5")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE));
         }
     }

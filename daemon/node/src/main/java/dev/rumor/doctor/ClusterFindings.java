@@ -153,7 +153,7 @@ final class ClusterFindings {
         } else if (isSilent && hasStopped(member)) {
             add(UNKNOWN, "unknown", name, "its daemon has just stopped", "start it again");
         } else if (isSilent && isTooOld(member)) {
-            add(UNKNOWN, "unknown", name, "its release cannot report problems", "upgrade it to 0.4 or later");
+            add(UNKNOWN, "unknown", name, "its release cannot report problems", "upgrade it to 0.5 or later");
         } else if (isSilent) {
             addSilence(name);
         }
