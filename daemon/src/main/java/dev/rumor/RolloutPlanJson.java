@@ -58,10 +58,11 @@ final class RolloutPlanJson {
                 .attributes(flags)
                 .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
                 .allowUntested(json.flag("allow_untested"))
+                .skipSyntaxCheck(json.texts("skip_syntax_check"))
                 .approveAfter(json.integers("approve_after"));
         json.refuseOthers(
                 "the fields are changes, stages, soak, tolerate, services, message, prune, deadline,"
-                        + " allow_untested and approve_after",
+                        + " skip_syntax_check, allow_untested and approve_after",
                 "prune");
         return json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan;
     }

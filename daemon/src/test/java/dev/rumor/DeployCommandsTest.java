@@ -176,6 +176,60 @@ class DeployCommandsTest {
         run(5, "get prune/a --stable");
     }
 
+    @ParameterizedTest
+    @CsvSource({"deploy", "import"})
+    void pruningKeepsTheKeysOfHiddenFilesAndOfMissingSubmodules(String command) throws Exception {
+        List<String> files = List.of("a", ".htpasswd", ".gitignore", "sub/.well-known/k", "full/k", "begun/.git");
+        List<String> ofSubmodules = List.of("empty/k", "link/k", "no/dir#1/k", "begun/k", "full/inner/deep/k");
+        List<String> gone = List.of(".htpasswd2", ".removed", "empty2", "cleared/k", "full/gone");
+        for (String name : files) {
+            write("config/old/" + name, "1");
+        }
+        write(".gitmodules", """
+            [submodule "a"]
+            \tpath = config/old/empty ; a comment
+            [submodule "b"] Path="config/old/no/dir#1"\r
+            [submodule "c"]
+            \tpath = config/old/full
+            #\tpath = config/old/cleared
+            [submodule "d"]
+            \tpath = config/old/begun
+            """);
+        write("config/old/full/.gitmodules", "[submodule \"inner\"]\npath = inner");
+        Files.createDirectory(directory.resolve("config/old/cleared"));
+        Path empty = Files.createDirectory(directory.resolve("config/old/empty"));
+        Files.createSymbolicLink(empty.resolveSibling("link"), empty);
+        Stream.of(files, ofSubmodules, gone)
+                .flatMap(List::stream)
+                .forEach(name ->
+                        first.set(command + "/" + name, new byte[] {'1'}).join());
+
+        assertThat(run(0, command + " DIR/config --strip-prefix old/ --prune --prefix " + command + "/"))
+                .containsOnlyOnce("skipped the submodule ./old/empty/");
+
+        assertThat(run(0, "list " + command + "/").lines().map(line -> line.replaceAll("^\\w+/| .*", "")))
+                .hasSameElementsAs(
+                        Stream.concat(files.stream(), ofSubmodules.stream()).toList());
+    }
+
+    @Test
+    void pruningKeepsTheKeysOfSkippedEntriesOfBackupsAndExports() throws Exception {
+        run(0, "set entry/a 1");
+        run(0, "set entry/k/ 1 --while-up");
+        run(0, "backup DIR/backup");
+        run(0, "set entry/k/ permanent");
+        run(0, "restore DIR/backup --prefix entry/ --prune --yes");
+        for (String export : List.of(
+                "{'key':'a','value':'1'}\n{'key':'k/','value':'1','while_up':true,'node':'other'}",
+                "{'key':'a','value':'1'}\n{'key':'k/','value':'1','expires':'2001-01-01T00:00:00Z'}",
+                "[{'key':'a','flags':0,'value':'MQ=='},{'key':'k/','flags':0,'value':''}]")) {
+            write("export", export.replace('\'', '"'));
+            assertThat(run(0, "import DIR/export --prefix entry/ --prune")).doesNotContain("pruned");
+        }
+
+        assertThat(run(0, "get entry/k/ --stable")).isEqualTo("permanent");
+    }
+
     @Test
     void aFailedDeploymentShowsTheOutputOfTheCommandAsText() throws Exception {
         watch("fail/");
@@ -186,6 +240,113 @@ class DeployCommandsTest {
                 .doesNotContain("\033");
         assertThat(run(0, "usage fail/k")).contains("  | line 1\n").doesNotContain("\033");
         assertThat(run(0, "get fail/k --stable")).isEqualTo("old");
+    }
+
+    @Test
+    void chosenKeysSkipTheSyntaxCheckButNoRule() throws Exception {
+        write("a.json", "{} // a comment");
+        write("b.toml", "{{ template }}");
+        String deploy = "deploy DIR --prefix syntax/ --skip-syntax-check *.json";
+        assertThat(run(1, deploy)).contains("syntax/b.toml", "--skip-syntax-check");
+
+        run(0, deploy + " --skip-syntax-check other/,syntax/b.toml");
+
+        run(0, "schema set syntax/a.json --format json");
+        write("a.json", "{} // another comment");
+        assertThat(run(1, deploy)).contains("breaks the rule").doesNotContain("--skip-syntax-check");
+    }
+
+    private String runHiding(int expectedCode, String command) throws Exception {
+        String output = run(expectedCode, command + " --hide-values */k,*/k.*");
+        assertThat(output).as(command).doesNotContain("s3cret", "value_base64");
+        return output;
+    }
+
+    @Test
+    void noDiffShowsAHiddenValue() throws Exception {
+        run(0, "set diff/k old-s3cret");
+        run(0, "set diff/k.gone s3cret");
+        run(0, "backup DIR/.backup");
+        write("k", "new-s3cret");
+        write("open", "visible");
+        Files.write(directory.resolve("k.bin"), new byte[] {-1});
+        String input = " DIR --prefix diff/ --prune";
+        assertThat(runHiding(0, "deploy" + input + " --dry-run --json")).contains("\"value_hidden\":true", "visible");
+        assertThat(runHiding(0, "import" + input + " --dry-run")).contains("+ diff/k.bin  (hidden)", "visible");
+        assertThat(runHiding(0, "deploy" + input)).contains("- diff/k  (hidden)\n+ diff/k  (hidden)\n", "visible");
+
+        for (String command : List.of(
+                "history diff/k",
+                "history diff/k --json",
+                "history --prefix diff/ --diff",
+                "revert diff/k --dry-run",
+                "delete --prefix diff/ --dry-run",
+                "restore DIR/.backup --prefix diff/ --yes")) {
+            assertThat(runHiding(0, command)).contains("hidden");
+        }
+    }
+
+    @Test
+    void noErrorQuotesAHiddenValue() throws Exception {
+        write("k.json", "\ns3cret");
+        assertThat(run(1, "deploy DIR --prefix quote/ --hide-values quote/other"))
+                .contains("s3cret");
+        assertThat(runHiding(1, "deploy DIR --prefix quote/")).contains("k.json", "line 2", "--skip-syntax-check");
+
+        write(".schema", "{\"additionalProperties\": {\"type\": \"string\"}}");
+        run(0, "schema set quote/ --json-schema DIR/.schema");
+        write("k.json", "{\"s3cret\": 1}");
+        write(".yaml", "k: *s3cret");
+        for (String command : List.of(
+                "deploy DIR --prefix quote/",
+                "import DIR --prefix quote/",
+                "rollout start quote/k --file DIR/k.json",
+                "deploy DIR/.yaml --prefix quote/")) {
+            assertThat(run(1, command)).contains("s3cret");
+            assertThat(runHiding(1, command)).containsAnyOf("the rule 'quote/'", "line 1");
+        }
+    }
+
+    @Test
+    void aFailedCommandCannotQuoteAHiddenValue() throws Exception {
+        watch("output/");
+        write("k", "bad");
+
+        assertThat(runHiding(1, "deploy DIR --prefix output/"))
+                .contains("n1 failed")
+                .doesNotContain("line 1");
+    }
+
+    @Test
+    void aFailedCheckCannotQuoteAHiddenValue() throws Exception {
+        address = TestNodes.address(nodes.start("quoting").ready().join());
+        run(0, "service add web --port 80 --check-ttl 1h");
+        run(0, "service report web");
+        write("k", "s3cret");
+        Running deploy = start("deploy DIR --prefix check/ --service web --soak 1h --hide-values check/");
+        await().until(() -> start("get check/k").code().get() == 0);
+
+        run(0, "service report web --status critical --output s3cret");
+
+        assertThat(deploy.end(1)).contains("'service:web' failed").doesNotContain("s3cret");
+        assertThat(run(0, "rollout status")).contains("s3cret");
+        for (String format : List.of("", " --json")) {
+            runHiding(0, "rollout list" + format);
+            runHiding(0, "rollout status" + format);
+            runHiding(1, "rollout status --follow" + format);
+            runHiding(6, "rollout undo " + deploy.id() + format);
+        }
+    }
+
+    @Test
+    void aPatternThatNamesAFileInsteadOfAKeyStopsTheCommand() throws Exception {
+        write("db/k", "s3cret");
+        String deploy = "deploy DIR --prefix typo/ --hide-values ";
+
+        assertThat(run(2, deploy + "db/k")).contains("begin the pattern with typo/");
+        assertThat(run(2, deploy + "typo/db")).contains("use 'typo/db/'");
+        assertThat(run(2, "rollout start typo/db/k 1 --hide-values=")).contains("1 to 512 characters");
+        run(5, "get typo/db/k --stable");
     }
 
     @Test

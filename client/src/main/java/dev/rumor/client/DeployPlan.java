@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
 /// @param allowsUntested whether a key that has users may change without a test
 /// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
+/// @param uncheckedSyntax see [#skipSyntaxCheck]
 @NullMarked
 public record DeployPlan(
         RolloutPlan rollout,
@@ -29,7 +30,8 @@ public record DeployPlan(
         Optional<Prune> prune,
         Duration deadline,
         boolean allowsUntested,
-        List<Integer> approvals) {
+        List<Integer> approvals,
+        List<String> uncheckedSyntax) {
 
     /// Deletes the keys with a prefix that the plan lacks, except those with a lifetime.
     ///
@@ -50,6 +52,19 @@ public record DeployPlan(
         Arguments.required(prune, "prune");
         Arguments.required(deadline, "deadline");
         approvals = List.copyOf(Arguments.allRequired(approvals, "approvals"));
+        uncheckedSyntax = List.copyOf(Arguments.allRequired(uncheckedSyntax, "uncheckedSyntax"));
+    }
+
+    /// A plan that checks the syntax of all changed values.
+    public DeployPlan(
+            RolloutPlan rollout,
+            Map<String, KeyAttributes> attributes,
+            List<String> services,
+            Optional<Prune> prune,
+            Duration deadline,
+            boolean allowsUntested,
+            List<Integer> approvals) {
+        this(rollout, attributes, services, prune, deadline, allowsUntested, approvals, List.of());
     }
 
     /// A plan with the defaults of [RolloutPlan#of], which prunes nothing.
@@ -100,15 +115,16 @@ public record DeployPlan(
     }
 
     private DeployPlan with(RolloutPlan changed) {
-        return new DeployPlan(changed, attributes, services, prune, deadline, allowsUntested, approvals);
+        return new DeployPlan(
+                changed, attributes, services, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan attributes(Map<String, KeyAttributes> byKey) {
-        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals);
+        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan services(List<String> names) {
-        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals);
+        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     /// See [Prune].
@@ -121,19 +137,29 @@ public record DeployPlan(
     }
 
     public DeployPlan prune(Prune rule) {
-        return new DeployPlan(rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals);
+        return new DeployPlan(
+                rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan deadline(Duration afterStart) {
-        return new DeployPlan(rollout, attributes, services, prune, afterStart, allowsUntested, approvals);
+        return new DeployPlan(
+                rollout, attributes, services, prune, afterStart, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan allowUntested(boolean isAllowed) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals);
+        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals, uncheckedSyntax);
     }
 
     /// @param stageNumbers the first stage has the number 1
     public DeployPlan approveAfter(List<Integer> stageNumbers) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers);
+        return new DeployPlan(
+                rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers, uncheckedSyntax);
+    }
+
+    /// The values of these keys need not have the format of their extension, such as `.json`. Rules still apply.
+    ///
+    /// @param patterns at most 256, see [SchemaRule#pattern]
+    public DeployPlan skipSyntaxCheck(List<String> patterns) {
+        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, approvals, patterns);
     }
 }

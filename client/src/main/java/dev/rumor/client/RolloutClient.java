@@ -4,6 +4,8 @@ import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutCall.Action;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.text.KeyPattern;
+import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutReply;
@@ -38,7 +40,27 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
 
     DeployResult deploy(DeployPlan plan, boolean isDryRun) {
         RolloutCall call = RolloutCall.of(isDryRun ? Action.DRY_RUN : Action.DEPLOY, plan);
-        return send(call, reply -> DeployMapper.result(reply, isDryRun));
+        try {
+            return send(call, reply -> DeployMapper.result(reply, isDryRun));
+        } catch (RumorException e) {
+            if (hasCheckedSkippedSyntax(e, plan)) {
+                throw RumorException.of(
+                        ErrorCode.NEEDS_UPGRADE,
+                        address + " runs a release of Rumor without --skip-syntax-check; upgrade it to 0.5");
+            }
+            throw e;
+        }
+    }
+
+    /// Release 0.4 ignores the patterns. This can only cause a refusal, which lacks the advice of later releases.
+    private static boolean hasCheckedSkippedSyntax(RumorException failure, DeployPlan plan) {
+        String message = String.valueOf(failure.getMessage());
+        return ValueRefusal.parse(message)
+                .filter(refusal -> refusal.isOfSyntax() && !message.endsWith(ValueRefusal.SYNTAX_ADVICE))
+                .filter(refusal -> plan.uncheckedSyntax().stream()
+                        .map(KeyPattern::parse)
+                        .anyMatch(each -> each.matches(refusal.key())))
+                .isPresent();
     }
 
     RolloutReport resume(String id, int tolerated) {

@@ -700,7 +700,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(false);
     }
 
-    /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
+    /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing. It needs only the
+    /// right `get`.
     public DeployResult planDeployment(DeployPlan plan) {
         return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(true);
     }

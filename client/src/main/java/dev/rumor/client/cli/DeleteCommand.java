@@ -9,6 +9,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -47,6 +48,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private final WaitOptions waitOptions = new WaitOptions();
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
+    private final HideOption hide = new HideOption();
     private final Stdio stdio;
 
     public DeleteCommand(Stdio stdio) {
@@ -69,6 +71,7 @@ public final class DeleteCommand implements Callable<Integer> {
                         text -> text,
                         text -> prefix = text)
                 .flag("--dry-run", "With --prefix: print the keys, and delete nothing.", on -> dryRun = on)
+                .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
                         PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"),
@@ -107,7 +110,7 @@ public final class DeleteCommand implements Callable<Integer> {
 
     private int deletePrefix(RumorClient client, Wait wait) {
         List<InputKey> keys = new ArrayList<>();
-        KeyDiff diff = new KeyDiff(stdio.out(), json);
+        KeyDiff diff = new KeyDiff(stdio.out(), json, hide.values());
         client.forEachStableKey(prefix, stable -> {
             KeyValue value = stable.value();
             keys.add(InputKey.delete(value.key()));

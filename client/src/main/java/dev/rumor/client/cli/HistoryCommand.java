@@ -11,11 +11,13 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
@@ -56,6 +58,7 @@ final class HistoryCommand implements Callable<Integer> {
     private final CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION);
     private final WaitOptions waitOptions = new WaitOptions();
     private final NodeOptions node = new NodeOptions();
+    private final HideOption hide = new HideOption();
     private final Stdio stdio;
 
     HistoryCommand(Stdio stdio) {
@@ -72,6 +75,7 @@ final class HistoryCommand implements Callable<Integer> {
                         HistoryCommand::parseLimit,
                         number -> limit = number)
                 .flag("--diff", "Print the lines that each write has changed.", on -> diff = on)
+                .option(hide.spec())
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .flag(
                         "--purge",
@@ -147,20 +151,21 @@ final class HistoryCommand implements Callable<Integer> {
                 return ExitCode.NOT_FOUND.number();
             }
         }
-        printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix()), client);
+        printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix(), hide.values()), client);
         entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
         return ExitCode.DONE.number();
     }
 
     private void printEntries(HistoryReader entries, HistoryPrinter printer, RumorClient client) {
+        HiddenValues hidden = hide.values();
         try (Progress progress = new Progress(stdio, "writes", "read", true)) {
             for (long count = 0; count < limit && entries.hasNext(); count++) {
                 HistoryEntry entry = entries.next();
                 if (json) {
                     // The escapes for a terminal are valid in JSON.
                     stdio.out()
-                            .println(
-                                    TerminalText.escape(HistoryJson.entry(entry).toString()));
+                            .println(TerminalText.escape(
+                                    hidden.filter(HistoryJson.entry(entry)).toString()));
                 } else if (diff) {
                     printer.printDifference(entry, client);
                 } else {

@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.util.Arrays;
@@ -24,12 +25,14 @@ final class HistoryPrinter {
 
     private final Output out;
     private final boolean showsKeys;
+    private final HiddenValues hidden;
     private final Table table = new Table();
     private long count;
 
-    HistoryPrinter(Output out, boolean showsKeys) {
+    HistoryPrinter(Output out, boolean showsKeys, HiddenValues hidden) {
         this.out = out;
         this.showsKeys = showsKeys;
+        this.hidden = hidden;
     }
 
     void addRow(HistoryEntry entry) {
@@ -68,7 +71,7 @@ final class HistoryPrinter {
             out.println("(this node may lack the write before this one)");
         }
         KeyValue before = older.hasNext() ? older.next().value() : null;
-        new KeyDiff(out, false)
+        new KeyDiff(out, false, hidden)
                 .print(KeyChange.set(value.key(), value.value()), before == null || before.isDeleted() ? null : before);
     }
 
@@ -76,9 +79,11 @@ final class HistoryPrinter {
         return entry.author().map(Author::toString).orElse("-");
     }
 
-    private static String text(KeyValue value) {
+    private String text(KeyValue value) {
         if (value.isDeleted()) {
             return "(deleted)";
+        } else if (hidden.hides(value.key())) {
+            return HiddenValues.VALUE;
         }
         byte[] start = Arrays.copyOf(value.value(), Math.min(value.value().length, MAX_CELL_BYTES));
         return InputKey.shorten(TerminalText.escape(start));

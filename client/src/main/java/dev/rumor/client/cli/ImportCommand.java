@@ -6,12 +6,14 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,6 +42,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final ImportSource source = new ImportSource();
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
+    private final HideOption hide = new HideOption();
     private final Stdio stdio;
 
     public ImportCommand(Stdio stdio) {
@@ -54,6 +57,7 @@ public final class ImportCommand implements Callable<Integer> {
                         "--force",
                         "Prune even more than half of the keys, or on a node that is out of contact.",
                         on -> force = on)
+                .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
         spec = node.addTo(message.addTo(command));
         return spec;
@@ -63,7 +67,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         source.checkPruning(prune, force, spec);
         try {
-            importAll(source.read(stdio));
+            importAll(source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
@@ -73,23 +77,19 @@ public final class ImportCommand implements Callable<Integer> {
     private void importAll(List<InputKey> input) {
         try (RumorClient client = node.connect()) {
             Status status = client.status();
-            List<InputKey> own = input.stream()
-                    .filter(each -> !each.change().whileUp()
-                            || each.writer() == null
-                            || each.writer().equals(status.name()))
-                    .toList();
+            List<InputKey> own = withoutValuesOfOthers(input, status.name());
             own.forEach(each -> each.check(status.limits().maxPayload()));
             if (prune && own.isEmpty()) {
                 throw RumorException.failed("--prune refuses an input without keys: to delete all keys, use "
                         + "'rumor delete --prefix " + source.prefix() + "'");
             }
-            ImportPlan plan = new ImportPlan(own, dryRun);
+            ImportPlan plan = new ImportPlan(own, source.skipped(), dryRun);
             if (!own.isEmpty()) {
                 String prefix = prune ? source.prefix() : plan.commonPrefix();
                 new ImportComparison(prefix, prune || dryRun, prune, force).compare(plan, client, stdio);
             }
             if (dryRun) {
-                plan.print(new KeyDiff(stdio.out(), json));
+                plan.print(new KeyDiff(stdio.out(), json, hide.values()));
                 stdio.out().flush();
             }
             if (prune && !force) {
@@ -102,6 +102,20 @@ public final class ImportCommand implements Callable<Integer> {
             }
             report(plan, input.size() - own.size());
         }
+    }
+
+    private List<InputKey> withoutValuesOfOthers(List<InputKey> input, String nodeName) {
+        List<InputKey> own = new ArrayList<>();
+        for (InputKey each : input) {
+            if (!each.change().whileUp()
+                    || each.writer() == null
+                    || each.writer().equals(nodeName)) {
+                own.add(each);
+            } else {
+                source.skipped().add(each.key());
+            }
+        }
+        return own;
     }
 
     private void report(ImportPlan plan, int skipped) {

@@ -6,6 +6,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.SkippedKeys;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class ImportPlan {
     /// Only [#print] needs the previous values.
     private final Map<String, KeyValue> previous = new HashMap<>();
 
+    private final SkippedKeys skipped;
     private final boolean isPrinted;
     private int unchanged;
     private int kept;
@@ -33,7 +35,8 @@ final class ImportPlan {
     private int emptied;
 
     /// If the input repeats a key, its last value counts.
-    ImportPlan(List<InputKey> input, boolean isPrinted) {
+    ImportPlan(List<InputKey> input, SkippedKeys skipped, boolean isPrinted) {
+        this.skipped = skipped;
         this.isPrinted = isPrinted;
         for (InputKey each : input) {
             writes.remove(each.key()); // errors rely on the order of the lines
@@ -56,7 +59,7 @@ final class ImportPlan {
         boolean isPermanent = current.expires().isEmpty() && !current.whileUp();
         existing += isPermanent ? 1 : 0;
         if (wanted == null) {
-            if (!prunes || !isPermanent) {
+            if (!prunes || !isPermanent || skipped.contains(current.key())) {
                 kept++;
                 return;
             }

@@ -14,6 +14,8 @@ import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.SkippedKeys;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
@@ -33,14 +35,17 @@ final class PrefixRestore {
             String prefix, String message, boolean dryRun, boolean prune, boolean force, boolean yes, boolean json) {}
 
     private final Options options;
+    private final HiddenValues hidden;
     private final Stdio stdio;
     private final List<InputKey> input = new ArrayList<>();
+    private final SkippedKeys skippedKeys = new SkippedKeys();
 
     /// The values that have expired, or that belong to a member.
     private int skipped;
 
-    PrefixRestore(Options options, Stdio stdio) {
+    PrefixRestore(Options options, HiddenValues hidden, Stdio stdio) {
         this.options = options;
+        this.hidden = hidden;
         this.stdio = stdio;
     }
 
@@ -74,6 +79,7 @@ final class PrefixRestore {
         Optional<Duration> ttl = value.expires().map(end -> Duration.between(Instant.now(), end));
         if (value.whileUp() || ttl.isPresent() && ttl.get().toMillis() <= 0) {
             skipped++;
+            skippedKeys.add(value.key());
             return;
         }
         KeyChange change = KeyChange.set(value.key(), value.value());
@@ -84,10 +90,10 @@ final class PrefixRestore {
     private ExitCode restore(BackupSummary backup, RumorClient client) throws IOException {
         Status.Limits limits = client.status().limits();
         input.forEach(each -> each.check(limits.maxPayload()));
-        ImportPlan plan = new ImportPlan(input, true);
+        ImportPlan plan = new ImportPlan(input, skippedKeys, true);
         new ImportComparison(options.prefix(), true, options.prune(), options.force()).compare(plan, client, stdio);
         if (!options.json() || options.dryRun() || !options.yes()) {
-            plan.print(new KeyDiff(stdio.out(), options.json()));
+            plan.print(new KeyDiff(stdio.out(), options.json(), hidden));
             stdio.out().flush();
         }
         if (options.prune() && !options.force()) {
@@ -116,7 +122,7 @@ final class PrefixRestore {
     private void explainRest(ImportPlan plan) {
         if (plan.kept() > 0) {
             stdio.printError("keeping " + InputKey.count(plan.kept()) + " that the backup lacks; --prune deletes "
-                    + (options.prune() ? "no key with a lifetime" : "such keys"));
+                    + (options.prune() ? "no key with a lifetime, now or in the backup" : "such keys"));
         }
         if (skipped > 0) {
             stdio.printError(skippedText());

@@ -5,6 +5,7 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
@@ -51,6 +52,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private boolean json;
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
+    private final HideOption hide = new HideOption();
     private final Stdio stdio;
     private final BackupContent backups;
     private final CommandSpec spec;
@@ -93,6 +95,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         "Prune even more than half of the keys, or on a node that is out of contact.",
                         on -> force = on)
                 .flag("--yes", "With --prefix: do not ask for confirmation.", on -> yes = on)
+                .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
     }
 
@@ -121,7 +124,9 @@ public final class RestoreCommand implements Callable<Integer> {
             require(yes || dryRun || stdio.isInteractive(), "not a terminal; use --yes to confirm, or --dry-run");
             PrefixRestore.Options options =
                     new PrefixRestore.Options(prefix, message.text(), dryRun, prune, force, yes, json);
-            return new PrefixRestore(options, stdio).run(backups, file, node).number();
+            return new PrefixRestore(options, hide.values(), stdio)
+                    .run(backups, file, node)
+                    .number();
         } else if (directory != null) {
             createDirectory(directory);
         } else {

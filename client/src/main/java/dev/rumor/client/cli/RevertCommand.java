@@ -14,6 +14,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -60,6 +61,7 @@ final class RevertCommand implements Callable<Integer> {
     private final MessageOption message = new MessageOption();
     private final WaitOptions waitOptions = new WaitOptions();
     private final NodeOptions node = new NodeOptions();
+    private final HideOption hide = new HideOption();
     private final Stdio stdio;
 
     RevertCommand(Stdio stdio) {
@@ -81,6 +83,7 @@ final class RevertCommand implements Callable<Integer> {
                         text -> text,
                         text -> prefix = text)
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
+                .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
                         CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
@@ -213,7 +216,7 @@ final class RevertCommand implements Callable<Integer> {
                 && restored.isPresent() == step.restored().isPresent()) {
             KeyChange change = restored.map(value -> KeyChange.set(step.key(), value.value()))
                     .orElseGet(() -> KeyChange.delete(step.key()));
-            new KeyDiff(stdio.out(), false).print(change, current.orElse(null));
+            new KeyDiff(stdio.out(), false, hide.values()).print(change, current.orElse(null));
         } else {
             // The history has dropped one of the values.
             String result = step.restored().map(id -> "gets the value of " + id).orElse("is deleted");

@@ -34,7 +34,8 @@ public final class DeployMapper {
                 .addAllServices(plan.services())
                 .setDeadlineMs(TimeUnit.MILLISECONDS.convert(plan.deadline()))
                 .setAllowUntested(plan.allowsUntested())
-                .addAllApproveAfter(plan.approvals());
+                .addAllApproveAfter(plan.approvals())
+                .addAllSkipSyntaxCheck(plan.uncheckedSyntax());
         plan.prune()
                 .ifPresent(prune -> spec.setPrune(prune.prefix())
                         .setForcePrune(prune.isForced())
@@ -57,7 +58,8 @@ public final class DeployMapper {
                 spec.hasPrune() ? Optional.of(prune) : Optional.empty(),
                 Duration.ofMillis(spec.getDeadlineMs()),
                 spec.getAllowUntested(),
-                spec.getApproveAfterList());
+                spec.getApproveAfterList(),
+                spec.getSkipSyntaxCheckList());
     }
 
     public static RolloutReply toProtobuf(DeployResult result) {

@@ -46,7 +46,7 @@ public final class JsonObject {
         }
     }
 
-    private record Field(String name, Object value) {}
+    record Field(String name, Object value) {}
 
     private final List<Field> fields = new ArrayList<>();
 
@@ -55,6 +55,10 @@ public final class JsonObject {
     public JsonObject put(String name, Object value) {
         fields.add(new Field(name, value));
         return this;
+    }
+
+    List<Field> fields() {
+        return fields;
     }
 
     public static String array(Collection<?> values) {

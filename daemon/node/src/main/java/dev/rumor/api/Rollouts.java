@@ -29,7 +29,7 @@ public interface Rollouts {
     /// the default needs the right `set`.
     CompletableFuture<DeployResult> deploy(DeployPlan plan, String user);
 
-    /// The dry run of [#deploy]: it has the same checks, and writes nothing.
+    /// The dry run of [#deploy]: it has the same checks, but needs only the right `get`, and writes nothing.
     CompletableFuture<DeployResult> plan(DeployPlan plan, String user);
 
     /// Continues a deployment that waits for an approval.

@@ -11,6 +11,7 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.keys.RolloutAccess;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ final class RolloutStart {
     private final RolloutAccess rollouts;
     private final DeployPlan plan;
     private final Attributes by;
+    private final Predicate<String> skipsSyntax;
 
     RolloutStart(RolloutRequests requests, DeployPlan plan, String user) {
         this.requests = requests;
@@ -54,6 +57,7 @@ final class RolloutStart {
         this.rollouts = parts.keys().rollouts();
         this.plan = plan;
         this.by = requests.authorship(user, plan.rollout().message());
+        this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(plan.uncheckedSyntax()));
     }
 
     /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
@@ -68,8 +72,10 @@ final class RolloutStart {
     }
 
     void deploy(boolean isDryRun, Answer<DeployResult> answer) {
-        check(change -> rights().deployDenial(change.key()));
-        plan.prune().ifPresent(prune -> Checks.allow(rights().deployDenial(prune.prefix())));
+        Function<String, Optional<String>> denial =
+                isDryRun ? key -> rights().denial(Rights.Action.GET, key) : rights()::deployDenial;
+        check(change -> denial.apply(change.key()));
+        plan.prune().ifPresent(prune -> Checks.allow(denial.apply(prune.prefix())));
         requests.whenReady(answer, () -> {
             requireVersion("a deployment");
             requests.requireContact("a deployment");
@@ -95,7 +101,9 @@ final class RolloutStart {
                 new RolloutRequest.Deployment(plan.allowsUntested(), plan.deadline(), approvals);
         Consumer<RolloutReport> succeed = report -> answer.succeeded(diff.result(Optional.of(report), isDryRun));
         prepare(diff.changes(), terms, answer, request -> {
-            requireCare(request);
+            if (!isDryRun || mayDeploy(diff)) {
+                requireCare(request);
+            }
             if (isDryRun) {
                 succeed.accept(preview(request));
             } else {
@@ -116,6 +124,13 @@ final class RolloutStart {
             Checks.allow(denial.apply(plan.changes().get(k)), k);
         }
         plan.services().forEach(name -> Checks.parse(() -> ServiceLimits.serviceName(name)));
+    }
+
+    /// The dry run of such a client predicts its own deployment. Any other client previews the deployment of a client
+    /// with unknown rights.
+    private boolean mayDeploy(DeployDiff diff) {
+        return diff.changes().stream()
+                .allMatch(each -> rights().deployDenial(each.key()).isEmpty());
     }
 
     private void requireVersion(String feature) {
@@ -177,7 +192,7 @@ final class RolloutStart {
         Consumer<Map<String, List<Use>>> answered = uses ->
                 requests.after(session.services().catalog(), answer, () -> next.accept(request(changes, uses, terms)));
         List<String> keys = changes.stream().map(KeyChange::key).toList();
-        CompletableFuture<Boolean> validated = new SchemaRequests(session).check(changes, terms != null);
+        CompletableFuture<Boolean> validated = new SchemaRequests(session).check(changes, terms != null, skipsSyntax);
         requests.after(validated, answer, () -> parts.rollouts().askUsers(keys, answered));
     }
 

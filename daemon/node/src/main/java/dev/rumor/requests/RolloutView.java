@@ -1,5 +1,7 @@
 package dev.rumor.requests;
 
+import static dev.rumor.client.text.HiddenValues.END_OF_GATE;
+
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
@@ -25,9 +27,6 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
     private static final String HIDDEN =
             "the details need the right to get all keys of the rollout, and a purge hides them";
-
-    /// Separates the quoted name of a gate from its output.
-    private static final String END_OF_GATE = "' failed: ";
 
     boolean isVisible() {
         return rollout.values().stream().anyMatch(each -> mayGet(each) || maySet(each));

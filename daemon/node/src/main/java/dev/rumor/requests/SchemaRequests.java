@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// The requests of one client for rules, and the validation of its values.
 record SchemaRequests(ClientSession session) implements Schemas {
@@ -100,14 +101,14 @@ record SchemaRequests(ClientSession session) implements Schemas {
     /// Validates the values of a rollout. Any thread can call this method, and any thread can complete the result.
     ///
     /// @param checksSyntax see [RuleSet#findRefusal]
-    CompletableFuture<Boolean> check(List<KeyChange> changes, boolean checksSyntax) {
+    CompletableFuture<Boolean> check(List<KeyChange> changes, boolean checksSyntax, Predicate<String> skipsSyntax) {
         return session.start(answer -> whenReadable(answer, () -> {
             RuleSet rules = keys().rules();
             if (checksSyntax || rules.concerns(changes)) {
                 enqueue(
                         bytes(changes),
                         answer,
-                        () -> rules.findRefusal(changes, checksSyntax)
+                        () -> rules.findRefusal(changes, checksSyntax, skipsSyntax)
                                 .ifPresentOrElse(answer::failed, () -> answer.succeeded(true)));
             } else {
                 answer.succeeded(true);

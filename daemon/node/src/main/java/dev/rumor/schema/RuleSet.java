@@ -5,10 +5,12 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The rules of a map at one moment.
 public final class RuleSet {
@@ -81,11 +83,19 @@ public final class RuleSet {
     ///
     /// @param checksSyntax whether the extension of a key requires its format, even without a rule
     public Optional<NodeException> findRefusal(List<KeyChange> changes, boolean checksSyntax) {
+        return findRefusal(changes, checksSyntax, key -> false);
+    }
+
+    /// Clients read the message of the failure with [ValueRefusal].
+    ///
+    /// @param skipsSyntax the keys to which `checksSyntax` does not apply
+    public Optional<NodeException> findRefusal(
+            List<KeyChange> changes, boolean checksSyntax, Predicate<String> skipsSyntax) {
         return CpuBudget.call(CpuBudget.LIMIT, () -> {
             for (int k = 0; k < changes.size(); k++) {
                 KeyChange change = changes.get(k);
                 Optional<String> problem =
-                        change.value() == null ? Optional.empty() : findProblem(change, checksSyntax);
+                        change.value() == null ? Optional.empty() : findProblem(change, checksSyntax, skipsSyntax);
                 if (problem.isPresent()) {
                     String message = "the value of '" + change.key() + "' " + problem.get();
                     return Optional.of(new NodeException(ErrorCode.INVALID, message, k));
@@ -95,7 +105,7 @@ public final class RuleSet {
         });
     }
 
-    private Optional<String> findProblem(KeyChange change, boolean checksSyntax) {
+    private Optional<String> findProblem(KeyChange change, boolean checksSyntax, Predicate<String> skipsSyntax) {
         for (ValueRule rule : rules) {
             Optional<String> problem =
                     rule.matches(change.key()) ? rule.findProblem(change.key(), change.value()) : Optional.empty();
@@ -107,7 +117,12 @@ public final class RuleSet {
         }
         return ValueSyntax.ofKey(change.key())
                 .filter(syntax -> checksSyntax)
-                .flatMap(syntax -> ValueRule.problemOf(() -> syntax.check(ValueSyntax.decode(change.value()))))
-                .map(problem -> "lacks the format of its extension: " + problem);
+                .flatMap(syntax -> ValueRule.problemOf(() -> {
+                    // The patterns count for the CPU budget too.
+                    if (!skipsSyntax.test(change.key())) {
+                        syntax.check(ValueSyntax.decode(change.value()));
+                    }
+                }))
+                .map(problem -> "lacks the format of its extension: " + problem + ValueRefusal.SYNTAX_ADVICE);
     }
 }

@@ -7,6 +7,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Utf8;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;

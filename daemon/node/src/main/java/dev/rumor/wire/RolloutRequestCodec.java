@@ -17,6 +17,7 @@ final class RolloutRequestCodec {
     private static final int MAX_STAGES = 1024;
 
     private static final int MAX_SERVICES = 1024;
+    private static final int MAX_PATTERNS = 1024;
     private static final int MAX_APPROVALS = 64;
     private static final int MAX_KEPT_KEYS = 1 << 18;
 
@@ -28,6 +29,7 @@ final class RolloutRequestCodec {
                 .with(DeploySpec.getDescriptor(), DeploySpec.SERVICES_FIELD_NUMBER, MAX_SERVICES)
                 .with(DeploySpec.getDescriptor(), DeploySpec.KEPT_FIELD_NUMBER, MAX_KEPT_KEYS)
                 .with(DeploySpec.getDescriptor(), DeploySpec.APPROVE_AFTER_FIELD_NUMBER, MAX_APPROVALS)
+                .with(DeploySpec.getDescriptor(), DeploySpec.SKIP_SYNTAX_CHECK_FIELD_NUMBER, MAX_PATTERNS)
                 .with(RolloutSpec.getDescriptor(), RolloutSpec.CHANGES_FIELD_NUMBER, ClientCodec.MAX_RECORDS)
                 .with(RolloutSpec.getDescriptor(), RolloutSpec.STAGES_FIELD_NUMBER, MAX_STAGES);
     }

@@ -142,6 +142,19 @@ class DeployRequestsTest {
     }
 
     @Test
+    void aDryRunNeedsOnlyTheRightToGetAllItsKeys() {
+        write(set("used/review/a", "old"), set("used/review/ab", "old"));
+        DeployPlan plan = quick(set("used/review/a", "new")).prune("used/review/");
+        Rollouts reader = session(node, "get used/review/").rollouts();
+
+        assertThat(reader.plan(plan, "").join().changes()).hasSize(2);
+
+        assertFails(reader.deploy(plan, ""), ErrorCode.DENIED, "'deploy'");
+        assertFails(reader.plan(plan.prune("used/"), ""), ErrorCode.DENIED, "'get' for 'used/'");
+        assertFails(session(node, "deploy used/").rollouts().plan(plan, ""), ErrorCode.DENIED, "soak");
+    }
+
+    @Test
     void pruningKeepsLifetimesAndNeedsForceForMostKeys() {
         write(
                 set("p/a", "1"),
@@ -269,7 +282,8 @@ class DeployRequestsTest {
         assertFails(ci.deploy(plan.soak(Duration.ofSeconds(59)), ""), ErrorCode.DENIED, "soak");
         assertFails(ci.deploy(plan.stages("all"), ""), ErrorCode.DENIED, "weaker stages");
         assertFails(ci.deploy(plan.prune("used/"), ""), ErrorCode.DENIED, "'deploy' for 'used/'");
-        assertFails(ci.plan(quick(set("other", "")), ""), ErrorCode.DENIED, "'deploy' for 'other'");
+        assertFails(ci.deploy(quick(set("other", "")), ""), ErrorCode.DENIED, "'deploy' for 'other'");
+        assertFails(ci.plan(quick(set("other", "")), ""), ErrorCode.DENIED, "'get' for 'other'");
         assertFails(ci.start(plan.rollout(), ""), ErrorCode.DENIED, "'set'");
         assertFails(session(node, "set *").rollouts().plan(plan, ""), ErrorCode.DENIED, "'get'");
         assertFails(

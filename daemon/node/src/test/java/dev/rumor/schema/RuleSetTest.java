@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.text.KeyPattern;
+import dev.rumor.client.text.ValueRefusal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
@@ -123,7 +125,8 @@ class RuleSetTest {
             assertThat(check(key, "{")).contains(key, "its extension: at line 1");
         }
         assertThat(check("json", "{")).isEqualTo("ok");
-        assertThat(check("a.json", new byte[] {'"', (byte) 0xe4, '"'})).endsWith("column 2: the text is not UTF-8");
+        assertThat(check("a.json", new byte[] {'"', (byte) 0xe4, '"'}))
+                .endsWith("column 2: the text is not UTF-8" + ValueRefusal.SYNTAX_ADVICE);
     }
 
     @ParameterizedTest

@@ -2,12 +2,15 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutReport;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.http.ApiRequest;
@@ -33,24 +36,30 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     ApiResponse start(ApiRequest request) {
         Rollouts rollouts = writable(request);
         DeployPlan plan = RegistrationEndpoint.valid(reader.rollout(), request.body());
+        HiddenValues hidden = hidden(request);
         return ApiResponse.after(
-                rollouts.start(plan.rollout(), plan.services(), author(request)),
-                report -> created(report, RolloutJson.status(report)));
+                filterFailure(hidden, rollouts.start(plan.rollout(), plan.services(), author(request))),
+                report -> created(report, hidden.filter(RolloutJson.status(report))));
     }
 
     ApiResponse deploy(ApiRequest request) {
         boolean isDryRun = KeyEndpoint.flag(request, "dry_run");
         Rollouts rollouts = isDryRun ? sessions.of(request).rollouts() : writable(request);
+        HiddenValues hidden = hidden(request);
         // A plan can have several megabytes.
         return ApiResponse.after(
                 Worker.RESPONSES.run(() -> RegistrationEndpoint.valid(reader.deployment(), request.body())),
                 plan -> ApiResponse.after(
-                        isDryRun ? rollouts.plan(plan, author(request)) : rollouts.deploy(plan, author(request)),
-                        result -> Worker.RESPONSES.respond(() -> deployed(result))));
+                        filterFailure(
+                                hidden,
+                                isDryRun
+                                        ? rollouts.plan(plan, author(request))
+                                        : rollouts.deploy(plan, author(request))),
+                        result -> Worker.RESPONSES.respond(() -> deployed(result, hidden))));
     }
 
-    private static ApiResponse deployed(DeployResult result) {
-        JsonObject json = RolloutJson.result(result);
+    private static ApiResponse deployed(DeployResult result, HiddenValues hidden) {
+        JsonObject json = hidden.filter(RolloutJson.result(result));
         return result.isDryRun() || result.rollout().isEmpty()
                 ? ApiResponse.json(json)
                 : created(result.rollout().get(), json);
@@ -61,22 +70,26 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     ApiResponse list(ApiRequest request) {
+        HiddenValues hidden = hidden(request);
         return ApiResponse.after(
                 sessions.of(request).rollouts().list(),
                 all -> ApiResponse.encoding(
                         all.stream().mapToLong(RolloutEndpoint::size).sum(),
-                        () -> ApiResponse.json(JsonObject.array(
-                                all.stream().map(RolloutJson::summary).toList()))));
+                        () -> ApiResponse.json(JsonObject.array(all.stream()
+                                .map(RolloutJson::summary)
+                                .map(hidden::filter)
+                                .toList()))));
     }
 
     ApiResponse status(ApiRequest request) {
         Rollouts rollouts = sessions.of(request).rollouts();
         boolean hasValues = KeyEndpoint.flag(request, "values");
+        HiddenValues hidden = hidden(request);
         Optional<Duration> wait =
                 request.parameter("wait").map(text -> RegistrationEndpoint.valid(Quantity::parseTimeout, text));
         Supplier<ApiResponse> answer = () -> ApiResponse.after(
                 rollouts.status(id(request)),
-                report -> ApiResponse.encoding(size(report), () -> tagged(request, report, hasValues)));
+                report -> ApiResponse.encoding(size(report), () -> tagged(request, report, hasValues, hidden)));
         if (wait.isEmpty()) {
             return answer.get();
         }
@@ -87,9 +100,10 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         return ApiResponse.longPoll(waited, hasEnded -> answer.get());
     }
 
-    private static ApiResponse tagged(ApiRequest request, RolloutReport report, boolean hasValues) {
+    private static ApiResponse tagged(
+            ApiRequest request, RolloutReport report, boolean hasValues, HiddenValues hidden) {
         JsonObject json = hasValues ? RolloutJson.withValues(report) : RolloutJson.status(report);
-        String body = json + "\n";
+        String body = hidden.filter(json) + "\n";
         // The passing of time is no change of the rollout.
         String state = body.replaceFirst("\"remaining_ms\":[0-9]+", "");
         String tag = UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).toString();
@@ -107,7 +121,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     ApiResponse abort(ApiRequest request) {
-        return changed(writable(request).abort(id(request), author(request)));
+        return changed(hidden(request), writable(request).abort(id(request), author(request)));
     }
 
     ApiResponse resume(ApiRequest request) {
@@ -116,23 +130,44 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
             throw HttpError.invalid("the parameter 'tolerate' must be a number from 0 to 999999");
         }
         OptionalInt tolerated = count.stream().mapToInt(Integer::parseInt).findFirst();
-        return changed(writable(request).resume(id(request), tolerated, author(request)));
+        return changed(hidden(request), writable(request).resume(id(request), tolerated, author(request)));
     }
 
     ApiResponse promote(ApiRequest request) {
-        return changed(writable(request).promote(id(request), author(request)));
+        return changed(hidden(request), writable(request).promote(id(request), author(request)));
     }
 
     ApiResponse approve(ApiRequest request) {
-        return changed(writable(request).approve(id(request), author(request)));
+        return changed(hidden(request), writable(request).approve(id(request), author(request)));
     }
 
     ApiResponse undo(ApiRequest request) {
-        return changed(writable(request).undo(id(request), KeyEndpoint.note(request)));
+        return changed(hidden(request), writable(request).undo(id(request), KeyEndpoint.note(request)));
     }
 
-    private static ApiResponse changed(CompletableFuture<RolloutReport> result) {
-        return ApiResponse.after(result, report -> ApiResponse.json(RolloutJson.status(report)));
+    private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutReport> result) {
+        return ApiResponse.after(
+                filterFailure(hidden, result), report -> ApiResponse.json(hidden.filter(RolloutJson.status(report))));
+    }
+
+    private static HiddenValues hidden(ApiRequest request) {
+        return request.parameter("hide_values")
+                .map(text -> new HiddenValues(RegistrationEndpoint.valid(KeyPattern::split, text)))
+                .orElse(HiddenValues.NONE);
+    }
+
+    /// Cancelling the result also cancels the request.
+    private static <T> CompletableFuture<T> filterFailure(HiddenValues hidden, CompletableFuture<T> request) {
+        if (!hidden.hidesAny()) {
+            return request;
+        }
+        CompletableFuture<T> filtered = request.exceptionally(failure -> {
+            NodeException known = NodeException.of(failure);
+            String message = hidden.filter(String.valueOf(known.getMessage()));
+            throw message.equals(known.getMessage()) ? known : new NodeException(known.code(), message, known.index());
+        });
+        filtered.whenComplete((result, failure) -> request.cancel(false));
+        return filtered;
     }
 
     private Rollouts writable(ApiRequest request) {

@@ -30,21 +30,22 @@ public final class Routes {
         // Base64 and the escapes of JSON make a value larger.
         int maxBody = Math.min(2 * node.maxPayload() + (64 << 10), RumorClient.MAX_PAYLOAD_BYTES);
         return List.of(
-                Route.get("/v1/rollouts", rollouts::list),
-                Route.write("POST", "/v1/rollouts", maxBody, rollouts::start, "author"),
-                Route.get("/v1/rollouts/*", rollouts::status, "values", "wait"),
-                Route.write("POST", "/v1/rollouts/*/abort", 0, rollouts::abort, "author"),
-                Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author", "tolerate"),
-                Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author"),
-                Route.write("POST", "/v1/rollouts/*/approve", 0, rollouts::approve, "author"),
-                Route.write("POST", "/v1/rollouts/*/undo", 0, rollouts::undo, "author", "message"),
+                Route.get("/v1/rollouts", rollouts::list, "hide_values"),
+                Route.write("POST", "/v1/rollouts", maxBody, rollouts::start, "author", "hide_values"),
+                Route.get("/v1/rollouts/*", rollouts::status, "values", "wait", "hide_values"),
+                Route.write("POST", "/v1/rollouts/*/abort", 0, rollouts::abort, "author", "hide_values"),
+                Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author", "tolerate", "hide_values"),
+                Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author", "hide_values"),
+                Route.write("POST", "/v1/rollouts/*/approve", 0, rollouts::approve, "author", "hide_values"),
+                Route.write("POST", "/v1/rollouts/*/undo", 0, rollouts::undo, "author", "message", "hide_values"),
                 Route.write(
                         "POST",
                         "/v1/deployments",
                         Math.max(maxBody, DEPLOYMENT_BYTES),
                         rollouts::deploy,
                         "author",
-                        "dry_run"));
+                        "dry_run",
+                        "hide_values"));
     }
 
     /// The routes for services and their discovery.

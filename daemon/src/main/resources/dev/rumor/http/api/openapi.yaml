@@ -1020,6 +1020,8 @@ paths:
       operationId: rollouts
       tags: [rollouts]
       summary: List the open rollouts and those that have ended recently.
+      parameters:
+        - { $ref: "#/components/parameters/hideValues" }
       responses:
         "200":
           description: The rollouts without their hosts, the newest first.
@@ -1038,6 +1040,7 @@ paths:
       tags: [rollouts]
       summary: Change keys in stages. This node advances the rollout.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/author" }
       requestBody:
         required: true
@@ -1059,6 +1062,7 @@ paths:
       tags: [rollouts]
       summary: Read the state of a rollout and of its hosts.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
         - name: values
           in: query
@@ -1085,6 +1089,7 @@ paths:
       tags: [rollouts]
       summary: End a rollout. All members show the stable values.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
         - { $ref: "#/components/parameters/author" }
       responses:
@@ -1102,6 +1107,7 @@ paths:
       tags: [rollouts]
       summary: Continue a paused rollout. This node then advances it.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - name: tolerate
           in: query
           description: The new number of members that may stay silent.
@@ -1123,6 +1129,7 @@ paths:
       tags: [rollouts]
       summary: Make the new values stable without the remaining stages.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
         - { $ref: "#/components/parameters/author" }
       responses:
@@ -1140,6 +1147,7 @@ paths:
       tags: [rollouts]
       summary: Let a deployment continue that waits for an approval.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
         - { $ref: "#/components/parameters/author" }
       responses:
@@ -1158,6 +1166,7 @@ paths:
       summary: Restore the values that a completed rollout has replaced, on all members at once.
       description: Fails with 412 if one of the keys has changed since.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
         - { $ref: "#/components/parameters/message" }
         - { $ref: "#/components/parameters/author" }
@@ -1179,7 +1188,9 @@ paths:
       description: |
         Needs the right `deploy`, or `set` and `get`. Only `set` allows `allow_untested`, `tolerate`, and weaker stages or
         soak times than the defaults. To wait for the result, read the rollout with `wait`, and check `succeeded`.
+        A dry run needs only `get`.
       parameters:
+        - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/dryRun" }
         - { $ref: "#/components/parameters/author" }
       requestBody:
@@ -1682,6 +1693,13 @@ components:
       in: query
       description: The field `next` of the previous page from the same node.
       schema: { type: string }
+    hideValues:
+      name: hide_values
+      in: query
+      description: |
+        Patterns, as for rules, separated by commas. The response has neither the values of these keys, nor the details of
+        their refusal, nor the output of any gate.
+      schema: { type: string, minLength: 1 }
     dryRun:
       name: dry_run
       in: query
@@ -1847,6 +1865,7 @@ components:
       properties:
         key: { type: string }
         value: { type: string }
+        value_hidden: { const: true, readOnly: true, description: Replaces a value that `hide_values` selects. }
         value_base64:
           description: The value, if it is not valid UTF-8. It replaces `value`.
           type: string
@@ -1874,6 +1893,7 @@ components:
       oneOf:
         - required: [value]
         - required: [value_base64]
+        - required: [value_hidden]
         - required: [deleted]
       additionalProperties: false
     History:
@@ -2261,6 +2281,7 @@ components:
         key: { type: string }
         value: { type: string }
         value_base64: { type: string, contentEncoding: base64 }
+        value_hidden: { $ref: "#/components/schemas/KeyValue/properties/value_hidden" }
         deleted: { const: true }
         if_match: { type: string, description: Start only if the stable value has this id. }
         if_absent: { type: boolean, description: Start only if the key does not exist. }
@@ -2268,6 +2289,7 @@ components:
       oneOf:
         - required: [value]
         - required: [value_base64]
+        - required: [value_hidden]
         - required: [deleted]
       additionalProperties: false
     RolloutPlan:
@@ -2316,6 +2338,11 @@ components:
           description: The node aborts the deployment after this time. The default is 30 minutes plus the soak times.
           type: string
         allow_untested: { type: boolean, default: false, description: Let keys with users change without a test. }
+        skip_syntax_check:
+          description: Patterns, as for rules, of keys that need not have the format of their extension. Rules still apply.
+          type: array
+          maxItems: 256
+          items: { type: string, minLength: 1, maxLength: 512 }
         approve_after:
           description: The stages after which the deployment waits for an approval.
           type: array

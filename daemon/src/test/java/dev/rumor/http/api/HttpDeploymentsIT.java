@@ -84,6 +84,25 @@ class HttpDeploymentsIT {
     }
 
     @Test
+    void chosenKeysSkipTheSyntaxCheckAndStayOutOfResponses() {
+        expect(201, "PUT /v1/keys/h/k.json old-s3cret");
+        String request = "POST /v1/deployments?hide_values=a,h/ {'changes':[{'key':'h/k.json','value':'s3cret'}]";
+        assertThat(expect(400, request + "}").toString()).contains("line 1").doesNotContain("s3cret");
+        assertThat(expect(400, request + ",'skip_syntax_check':['']}").toString())
+                .contains("1 to 512");
+        expect(400, "GET /v1/rollouts?hide_values=a&hide_values=b");
+
+        JsonNode started = expect(201, request + ",'skip_syntax_check':['*.json']}");
+
+        String path = "/v1/rollouts/" + started.at("/rollout/id").asText();
+        for (JsonNode each : List.of(started, expect(200, "GET " + path + "?values&wait=5m&hide_values=h/"))) {
+            assertThat(each.toString()).contains("value_hidden").doesNotContain("s3cret");
+        }
+        expect(400, "POST " + path + "/undo?hide_values=");
+        assertThat(stableValues("h/")).containsExactly("h/k.json=s3cret");
+    }
+
+    @Test
     void aPlanNamesItsServicesAndItsDeadline() {
         expect(200, "POST /v1/instances {'name':'web','port':80,'check':{'ttl':'1h','status':'passing'}}");
         await().until(() -> expect(200, "GET /v1/services/web").size() == 1);

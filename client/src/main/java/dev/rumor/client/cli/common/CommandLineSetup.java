@@ -1,12 +1,14 @@
 package dev.rumor.client.cli.common;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.HiddenValues;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,6 +27,7 @@ public final class CommandLineSetup {
         rumor.setErr(writer(stdio.err()));
         rumor.setParameterExceptionHandler(new UsageErrorHandler(stdio));
         rumor.setExecutionExceptionHandler(new FailureHandler(stdio));
+        rumor.setExecutionStrategy(new PatternCheck(rumor.getExecutionStrategy()));
         addHelp(rumor);
         return rumor;
     }
@@ -53,6 +56,17 @@ public final class CommandLineSetup {
 
     // The following classes are not lambdas, for the reason given in CommandBuilder.
 
+    /// An invalid pattern must stop a command before it writes, and not when it prints its result.
+    private record PatternCheck(IExecutionStrategy next) implements IExecutionStrategy {
+        @Override
+        public int execute(ParseResult parsed) {
+            for (CommandLine each : parsed.asCommandLineList()) {
+                HideOption.valuesOf(each.getCommandSpec());
+            }
+            return next.execute(parsed);
+        }
+    }
+
     private record UsageErrorHandler(Stdio stdio) implements IParameterExceptionHandler {
         @Override
         public int handleParseException(ParameterException error, String[] arguments) {
@@ -65,13 +79,13 @@ public final class CommandLineSetup {
         @Override
         public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed)
                 throws Exception {
-            return printFailure(failure, stdio);
+            return printFailure(failure, stdio, HideOption.valuesOf(command.getCommandSpec()));
         }
     }
 
-    private static int printFailure(Exception failure, Stdio stdio) throws Exception {
+    private static int printFailure(Exception failure, Stdio stdio, HiddenValues hidden) throws Exception {
         if (failure instanceof RumorException known) {
-            stdio.printError(known.getMessage());
+            stdio.printError(hidden.filter(known.getMessage()));
             return ExitCode.of(known).number();
         }
         if (failure instanceof Output.PipeClosedException) {

@@ -10,6 +10,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.PatternOption;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -46,6 +48,8 @@ public final class DeployCommand extends RolloutCommand {
     private final StageOptions stages = new StageOptions();
     private final OptionSpec approvals = CommandBuilder.repeatable(
             "--approve-after", "STAGE", "Wait for 'rumor rollout approve' after this stage. The first stage is 1.");
+    private final PatternOption uncheckedSyntax = PatternOption.of(
+            "--skip-syntax-check", "Do not require the format of the extension for these keys. Rules still apply.");
     private Duration deadline = Duration.ZERO;
     private boolean dryRun;
     private boolean prune;
@@ -59,10 +63,14 @@ public final class DeployCommand extends RolloutCommand {
     @Override
     CommandBuilder define() {
         CommandBuilder command = source.addTo(new CommandBuilder("deploy", this, DESCRIPTION))
-                .flag("--dry-run", "Validate, print the plan, and write nothing.", on -> dryRun = on)
+                .flag(
+                        "--dry-run",
+                        "Validate, print the plan, and write nothing. Needs only the right get.",
+                        on -> dryRun = on)
                 .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
                 .flag("--force", "Prune even more than half of the keys.", on -> force = on);
         return stages.addTo(command)
+                .option(uncheckedSyntax.spec())
                 .option(approvals)
                 .option(
                         named("--deadline", "DURATION", "Abort after this time. Default: 30m plus the soak times."),
@@ -79,11 +87,11 @@ public final class DeployCommand extends RolloutCommand {
         source.checkPruning(prune, force, spec);
         DeployResult result;
         try {
-            result = send(emptyPlan(), source.read(stdio));
+            result = send(emptyPlan(), source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
-        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json).print(result));
+        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hide.values()).print(result));
         result.rollout().ifPresent(report -> {
             stages.warnOfUnselectedHosts(stdio);
             if (!dryRun) {
@@ -99,12 +107,12 @@ public final class DeployCommand extends RolloutCommand {
                 .distinct()
                 .sorted()
                 .toList();
-        DeployPlan plan = DeployPlan.of(stages.plan(List.of()))
+        return DeployPlan.of(stages.plan(List.of()))
                 .services(stages.services())
+                .skipSyntaxCheck(uncheckedSyntax.patterns())
                 .deadline(deadline)
                 .allowUntested(allowsUntested)
                 .approveAfter(numbers);
-        return prune ? plan.prune(source.prefix(), force) : plan;
     }
 
     private int stageNumber(String text) {
@@ -124,9 +132,18 @@ public final class DeployCommand extends RolloutCommand {
             throw RumorException.failed("the input has no keys, so nothing was deployed: check the path");
         }
         try (RumorClient client = node.connect()) {
-            DeployPlan plan = withKeys(emptyPlan, input, client.status().limits());
+            DeployPlan plan = withKeys(
+                    withPruning(emptyPlan, client), input, client.status().limits());
             return dryRun ? client.planDeployment(plan) : start(() -> client.deploy(plan));
         }
+    }
+
+    private DeployPlan withPruning(DeployPlan plan, RumorClient client) {
+        if (!prune) {
+            return plan;
+        }
+        Set<String> kept = source.skipped().list(client);
+        return plan.prune(new DeployPlan.Prune(source.prefix(), force, kept));
     }
 
     /// As in an import, the last value of a repeated key counts.

@@ -6,6 +6,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
@@ -15,11 +16,11 @@ import org.jspecify.annotations.NullMarked;
 
 /// Prints the plan of a deployment: the differences, the chosen hosts, and the keys that no host will test.
 @NullMarked
-record DeployPrinter(Output out, boolean json) {
+record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
 
     void print(DeployResult result) {
         if (json) {
-            JsonObject object = RolloutJson.result(result);
+            JsonObject object = hidden.filter(RolloutJson.result(result));
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {
@@ -32,7 +33,7 @@ record DeployPrinter(Output out, boolean json) {
     }
 
     private void printChanges(DeployResult result) {
-        KeyDiff diff = new KeyDiff(out, false);
+        KeyDiff diff = new KeyDiff(out, false, hidden);
         result.changes()
                 .forEach(change ->
                         diff.print(change, result.previous(change.key()).orElse(null)));

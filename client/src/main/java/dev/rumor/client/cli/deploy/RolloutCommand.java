@@ -6,6 +6,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
@@ -22,6 +23,7 @@ public abstract class RolloutCommand implements Callable<Integer> {
 
     final Stdio stdio;
     final NodeOptions node = new NodeOptions();
+    final HideOption hide = new HideOption();
     CommandSpec spec = CommandSpec.create();
     boolean json;
 
@@ -42,7 +44,7 @@ public abstract class RolloutCommand implements Callable<Integer> {
     }
 
     public CommandSpec spec() {
-        spec = node.addTo(define().flag("--json", "Print JSON.", on -> json = on));
+        spec = node.addTo(define().option(hide.spec()).flag("--json", "Print JSON.", on -> json = on));
         return spec;
     }
 
@@ -74,7 +76,8 @@ public abstract class RolloutCommand implements Callable<Integer> {
     /// @param isOwn whether this command has started the rollout
     /// @throws RumorException unless the rollout has succeeded
     void follow(RolloutReport first, boolean isOwn) {
-        RolloutReport end = new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json)).follow(first, isOwn);
-        new RolloutOutcome(node, stdio, json).report(end);
+        RolloutReport end =
+                new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json, hide.values())).follow(first, isOwn);
+        new RolloutOutcome(node, stdio, json, hide.values()).report(end);
     }
 }

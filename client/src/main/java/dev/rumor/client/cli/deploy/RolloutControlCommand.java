@@ -9,6 +9,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
@@ -111,7 +112,8 @@ final class RolloutControlCommand extends RolloutCommand {
     }
 
     private void print(JsonObject object, String text) {
-        stdio.out().println(json ? object : TerminalText.escape(text));
+        HiddenValues hidden = hide.values();
+        stdio.out().println(json ? hidden.filter(object) : TerminalText.escape(hidden.filter(text)));
         stdio.out().flush();
     }
 }

@@ -30,8 +30,10 @@ final class RolloutListCommand extends RolloutCommand {
             List<RolloutReport> all = client.rolloutReports();
             if (json) {
                 stdio.out()
-                        .println(JsonObject.array(
-                                all.stream().map(RolloutJson::summary).toList()));
+                        .println(JsonObject.array(all.stream()
+                                .map(RolloutJson::summary)
+                                .map(hide.values()::filter)
+                                .toList()));
             } else {
                 print(all.stream().map(RolloutReport::status).toList());
             }

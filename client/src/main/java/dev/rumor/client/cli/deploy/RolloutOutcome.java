@@ -8,13 +8,14 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.text.HiddenValues;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Explains the end of a rollout on standard error.
 @NullMarked
-record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json) {
+record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues hidden) {
 
     /// The hosts of a stage usually fail for the same reason.
     private static final int MAX_EXPLAINED_HOSTS = 3;
@@ -59,13 +60,19 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json) {
     private void explainFailure(RolloutReport end) {
         String keys = InputKey.commonPrefix(end.coverage().keySet());
         boolean isPrefix = end.coverage().size() > 1;
+        if (!hidden.hidesAny()) {
+            printOutput(end, keys, isPrefix);
+        }
+        stdio.printError("'rumor usage " + (isPrefix ? "--prefix " : "") + (keys.isEmpty() ? "\"\"" : keys)
+                + "' shows the clients and the output of failed commands");
+    }
+
+    private void printOutput(RolloutReport end, String keys, boolean isPrefix) {
         try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(keys, isPrefix))) {
             call.await(USAGE_TIME).ifPresent(usage -> printCommands(end.status(), usage));
         } catch (RumorException e) {
             stdio.printError("cannot ask for the output of failed commands: " + e.getMessage());
         }
-        stdio.printError("'rumor usage " + (isPrefix ? "--prefix " : "") + (keys.isEmpty() ? "\"\"" : keys)
-                + "' shows the clients and the output of failed commands");
     }
 
     private KeyUsage ask(String keys, boolean isPrefix) {

@@ -6,6 +6,7 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
@@ -33,21 +34,23 @@ final class RolloutPrinter {
 
     private final Stdio stdio;
     private final boolean json;
+    private final HiddenValues hidden;
     private @Nullable RolloutReport last;
     private int begunStages;
     private String shownWait = "";
     private Duration shownTimeLeft = Duration.ZERO;
 
-    RolloutPrinter(Stdio stdio, boolean json) {
+    RolloutPrinter(Stdio stdio, boolean json, HiddenValues hidden) {
         this.stdio = stdio;
         this.json = json;
+        this.hidden = hidden;
     }
 
     synchronized void show(RolloutReport report) {
         if (!json) {
-            print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(line))));
+            print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
         } else if (last == null || report.hasChangedSince(last)) {
-            print(stdio, out -> out.println(RolloutJson.status(report)));
+            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(report))));
         }
         last = report;
     }
@@ -70,7 +73,7 @@ final class RolloutPrinter {
                     last.remaining().isZero() ? "" : "at least " + Quantity.format(last.remaining()) + " remaining, ";
             String line =
                     "  waiting for " + shownWait + " (" + remaining + "deadline in " + Quantity.format(timeLeft) + ")";
-            print(stdio, out -> out.println(TerminalText.escape(line)));
+            print(stdio, out -> out.println(TerminalText.escape(hidden.filter(line))));
         }
     }
 

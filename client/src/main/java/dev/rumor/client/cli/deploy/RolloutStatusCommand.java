@@ -50,7 +50,7 @@ final class RolloutStatusCommand extends RolloutCommand {
             return;
         }
         if (json) {
-            stdio.out().println(RolloutJson.status(report));
+            stdio.out().println(hide.values().filter(RolloutJson.status(report)));
         } else {
             printPlan(report);
             stdio.out().println("");
@@ -74,7 +74,7 @@ final class RolloutStatusCommand extends RolloutCommand {
         RolloutStatus status = report.status();
         Table table = new Table()
                 .row("rollout", status.id())
-                .row("state", RolloutText.state(status) + RolloutText.hint(report))
+                .row("state", hide.values().filter(RolloutText.state(status)) + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(status, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(status));
         if (!status.message().isEmpty()) {

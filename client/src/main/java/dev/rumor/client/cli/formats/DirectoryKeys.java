@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -24,16 +25,25 @@ final class DirectoryKeys {
     private final List<InputKey> keys = new ArrayList<>();
     private final List<String> hidden = new ArrayList<>();
     private final Set<Path> openDirectories = new HashSet<>();
+    private final GitSubmodules submodules = new GitSubmodules();
+    private final Set<String> missingSubmodules = new TreeSet<>();
+    private final SkippedKeys skipped;
 
-    private DirectoryKeys(Path root) {
+    private DirectoryKeys(Path root, SkippedKeys skipped) {
+        this.skipped = skipped;
         this.root = root;
     }
 
-    static List<InputKey> read(Path directory, Consumer<String> notes) throws IOException {
-        DirectoryKeys reader = new DirectoryKeys(directory.toRealPath());
+    static List<InputKey> read(Path directory, SkippedKeys skipped, Consumer<String> notes) throws IOException {
+        DirectoryKeys reader = new DirectoryKeys(directory.toRealPath(), skipped);
         reader.addDirectory(reader.root, "");
         if (!reader.hidden.isEmpty()) {
             notes.accept("skipped hidden files: " + InputKey.shorten(String.join(", ", reader.hidden)));
+        }
+        for (String prefix : reader.missingSubmodules) {
+            skipped.addPrefix(prefix);
+            notes.accept("warning: skipped the submodule ./" + prefix + ", which is not checked out, so its keys do not"
+                    + " change; run 'git submodule update --init --recursive'");
         }
         return reader.keys;
     }
@@ -41,6 +51,9 @@ final class DirectoryKeys {
     private void addDirectory(Path directory, String prefix) throws IOException {
         if (!openDirectories.add(directory)) {
             throw RumorException.failed(prefix + " is a link to a directory that contains it");
+        }
+        for (Path each : submodules.missingIn(directory)) {
+            missingSubmodules.add(each.equals(directory) ? prefix : prefix + directory.relativize(each) + "/");
         }
         List<Path> children;
         try (Stream<Path> listed = Files.list(directory)) {
@@ -52,11 +65,21 @@ final class DirectoryKeys {
             String name = String.valueOf(child.getFileName());
             if (!name.startsWith(".")) {
                 add(child, prefix + name);
-            } else if (!name.startsWith(".git")) {
-                hidden.add(prefix + name);
+            } else {
+                skip(child, prefix + name);
             }
         }
         openDirectories.remove(directory);
+    }
+
+    private void skip(Path path, String key) {
+        skipped.add(key);
+        if (!Files.isRegularFile(path)) {
+            skipped.addPrefix(key + "/");
+        }
+        if (!String.valueOf(path.getFileName()).startsWith(".git")) {
+            hidden.add(key);
+        }
     }
 
     private void add(Path path, String key) throws IOException {

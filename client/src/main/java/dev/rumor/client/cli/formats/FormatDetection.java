@@ -25,7 +25,8 @@ final class FormatDetection {
     private FormatDetection() {}
 
     /// @param name the name of the file; empty for standard input
-    static List<InputKey> read(InputStream input, String name, ImportDialect dialect, Consumer<String> notes)
+    static List<InputKey> read(
+            InputStream input, String name, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
             throws IOException {
         byte[] head = new byte[HEAD_BYTES];
         int length = input.readNBytes(head, 0, HEAD_BYTES);
@@ -39,7 +40,7 @@ final class FormatDetection {
         ImportFormat format =
                 ofExport(text).or(() -> ofName(lowerCaseName)).orElseGet(() -> ofFirstLine(text, lowerCaseName));
         try {
-            return format.read(InputText.rejoin(head, length, input), dialect, notes);
+            return format.read(InputText.rejoin(head, length, input), dialect, skipped, notes);
         } catch (RumorException e) {
             if (format == ImportFormat.JSONL && (lowerCaseName.endsWith(".json") || text.startsWith("{\n"))) {
                 notes.accept("the file was read as an export, with one object on each line; "

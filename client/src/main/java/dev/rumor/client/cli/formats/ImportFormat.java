@@ -31,12 +31,13 @@ enum ImportFormat {
     }
 
     /// @param notes receives a sentence for each kind of data that is not imported
-    List<InputKey> read(InputStream input, ImportDialect dialect, Consumer<String> notes) throws IOException {
+    List<InputKey> read(InputStream input, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
+            throws IOException {
         dialect.checkAppliesTo(name().toLowerCase(Locale.ROOT));
         String text = this == JSONL ? "" : InputText.read(input);
         return switch (this) {
-            case JSONL -> KeyLines.read(input);
-            case CONSUL -> StoreExports.consul(JsonDocuments.parse(text), notes);
+            case JSONL -> KeyLines.read(input, skipped);
+            case CONSUL -> StoreExports.consul(JsonDocuments.parse(text), skipped, notes);
             case ETCD -> StoreExports.etcd(JsonDocuments.parse(text), notes);
             case JSON -> NestedKeys.of(JsonDocuments.parse(text), dialect);
             case TOML -> NestedKeys.of(TomlDocuments.parse(text), dialect);

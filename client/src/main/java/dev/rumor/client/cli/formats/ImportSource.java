@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,11 +27,14 @@ import picocli.CommandLine.ParameterException;
 public final class ImportSource {
 
     public static final String PRUNE_HELP =
-            "Delete the keys below --prefix that are not in the input and have no lifetime.";
+            "Delete the keys below --prefix that are not in the input and have no lifetime. The keys of skipped "
+                    + "files remain.";
 
     private static final String STANDARD_INPUT = "-";
+    private static final Pattern PARSER_ERROR = Pattern.compile("(line \\d+|invalid \\w+): ");
 
     private final ImportDialect dialect = new ImportDialect();
+    private final SkippedKeys skipped = new SkippedKeys();
     private String path = STANDARD_INPUT;
     private @Nullable ImportFormat format;
     private String prefix = "";
@@ -74,6 +81,11 @@ public final class ImportSource {
         return prefix;
     }
 
+    /// Complete after [#read].
+    public SkippedKeys skipped() {
+        return skipped;
+    }
+
     public void checkPruning(boolean prune, boolean force, CommandSpec spec) {
         if (prune && prefix.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--prune needs a --prefix that is not empty");
@@ -90,10 +102,12 @@ public final class ImportSource {
                 + ": split it, or set a larger heap, as in RUMOR_JAVA_OPTS=-Xmx4g");
     }
 
-    public List<InputKey> read(Stdio stdio) {
+    public List<InputKey> read(Stdio stdio, HideOption hide) {
         List<InputKey> keys;
         try {
             keys = readPath(stdio);
+        } catch (RumorException e) {
+            throw hide.values().hidesAny() ? withoutDetails(e) : e;
         } catch (AccessDeniedException e) {
             throw RumorException.failed("cannot read " + e.getFile() + " (Permission denied)");
         } catch (IOException e) {
@@ -107,9 +121,20 @@ public final class ImportSource {
             stdio.printError("the keys already begin with " + prefix + ", so they get it twice; to avoid this, add "
                     + "--strip-prefix " + prefix);
         }
-        return prefix.isEmpty() && stripped.isEmpty()
+        skipped.rename(stripped, prefix);
+        List<InputKey> renamed = prefix.isEmpty() && stripped.isEmpty()
                 ? keys
                 : keys.stream().map(this::rename).toList();
+        hide.check(prefix, renamed.stream().map(InputKey::key).toList());
+        return renamed;
+    }
+
+    /// A parser can quote its input before the key is known, as for the password `*abc`, which is an alias in YAML.
+    private static RumorException withoutDetails(RumorException failure) {
+        Matcher place = PARSER_ERROR.matcher(String.valueOf(failure.getMessage()));
+        return place.lookingAt()
+                ? RumorException.failed("cannot parse the input: " + place.group() + HiddenValues.DETAILS)
+                : failure;
     }
 
     private InputKey rename(InputKey input) {
@@ -141,13 +166,13 @@ public final class ImportSource {
             throw RumorException.failed((format != null ? "--format" : "--encoding")
                     + " does not apply to a directory: each file becomes one value");
         }
-        return DirectoryKeys.read(file.toPath(), stdio::printError);
+        return DirectoryKeys.read(file.toPath(), skipped, stdio::printError);
     }
 
     private List<InputKey> readStream(InputStream input, String name, Stdio stdio) throws IOException {
         InputStream utf8 = InputText.asUtf8(input, dialect.encoding().orElse(UTF_8));
         return format == null
-                ? FormatDetection.read(utf8, name, dialect, stdio::printError)
-                : format.read(utf8, dialect, stdio::printError);
+                ? FormatDetection.read(utf8, name, dialect, skipped, stdio::printError)
+                : format.read(utf8, dialect, skipped, stdio::printError);
     }
 }

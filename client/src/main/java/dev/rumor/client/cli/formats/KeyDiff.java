@@ -1,27 +1,25 @@
 package dev.rumor.client.cli.formats;
 
-import com.github.difflib.DiffUtils;
-import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Chunk;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Utf8;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Prints the changes of `--dry-run` and `--diff`.
 @NullMarked
-public record KeyDiff(Output out, boolean json) {
+public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
 
-    /// The time for a comparison can grow with the square of the lines. A larger part counts as one change.
-    private static final int MAX_COMPARED_LINES = 5_000;
+    /// For each key, and separately for removed and added lines, so that a replaced list shows both.
+    private static final int MAX_SHOWN_LINES = 200;
 
     /// @param before the current value, if the key exists
     public void print(KeyChange change, @Nullable KeyValue before) {
@@ -30,52 +28,62 @@ public record KeyDiff(Output out, boolean json) {
             String action = change.value() == null ? "delete" : before == null ? "add" : "change";
             out.println(new JsonObject().put("key", key).put("action", action));
         } else if (change.value() == null) {
-            line("-", key, before == null ? "(absent)" : InputKey.shorten(TerminalText.escape(before.value())));
+            line("-", key, before == null ? "(absent)" : beginning(key, before.value()));
         } else if (before == null) {
-            line("+", key, InputKey.shorten(TerminalText.escape(change.value())));
+            line("+", key, beginning(key, change.value()));
         } else if (Arrays.equals(before.value(), change.value())) {
             line("~", key, "(the same value is written again)");
+        } else if (hidden.hides(key)) {
+            line("-", key, HiddenValues.VALUE);
+            line("+", key, HiddenValues.VALUE);
         } else {
-            printChangedLines(key, lines(before.value()), lines(change.value()));
+            printChangedLines(key, text(before.value()), text(change.value()));
         }
     }
 
-    private static List<String> lines(byte[] value) {
-        return Utf8.decode(value)
-                .map(text -> List.of(text.split("\n", -1)))
-                .orElseGet(() -> List.of("(" + Quantity.bytes(value.length) + " of binary data)"));
+    private String beginning(String key, byte[] value) {
+        return hidden.hides(key) ? HiddenValues.VALUE : InputKey.shorten(TerminalText.escape(value));
     }
 
-    private void printChangedLines(String key, List<String> before, List<String> after) {
-        int common = before.equals(after) ? 0 : Math.min(before.size(), after.size());
-        int head = 0;
-        while (head < common && before.get(head).equals(after.get(head))) {
-            head++;
-        }
-        int tail = 0;
-        while (head + tail < common
-                && before.get(before.size() - 1 - tail).equals(after.get(after.size() - 1 - tail))) {
-            tail++;
-        }
-        boolean isNumbered = before.size() > 1 || after.size() > 1;
-        List<String> removed = before.subList(head, before.size() - tail);
-        List<String> added = after.subList(head, after.size() - tail);
-        int first = head + 1;
-        IntFunction<String> place = index -> isNumbered ? key + ":" + (first + index) : key;
-        if (common == 0 || removed.size() + added.size() > MAX_COMPARED_LINES) {
-            printLines("-", new Chunk<>(0, removed), place);
-            printLines("+", new Chunk<>(0, added), place);
+    private static String text(byte[] value) {
+        return Utf8.decode(value).orElseGet(() -> "(" + Quantity.bytes(value.length) + " of binary data)");
+    }
+
+    private void printChangedLines(String key, String before, String after) {
+        if (before.equals(after)) { // binary values of the same size
+            line("-", key, before);
+            line("+", key, after);
             return;
         }
-        for (AbstractDelta<String> delta : DiffUtils.diff(removed, added).getDeltas()) {
-            printLines("-", delta.getSource(), place);
-            printLines("+", delta.getTarget(), place);
+        Optional<TextDiff> diff = TextDiff.of(before, after);
+        if (diff.isEmpty()) {
+            line("~", key, "(the value changes, but it is too long for a comparison)");
+            return;
+        }
+        printEdits(key, diff.get().edits(), before.contains("\n") || after.contains("\n"));
+        if (diff.get().ignoresOrder()) {
+            line("~", key, "(too many lines differ, so changes of their order are not shown)");
         }
     }
 
-    private void printLines(String sign, Chunk<String> lines, IntFunction<String> place) {
-        for (int k = 0; k < lines.size(); k++) {
-            line(sign, place.apply(lines.getPosition() + k), lines.getLines().get(k));
+    private void printEdits(String key, List<TextDiff.Edit> edits, boolean isNumbered) {
+        int removed = 0;
+        int added = 0;
+        for (TextDiff.Edit edit : edits) {
+            TextPart part = edit.part();
+            int count = edit.sign() == '-' ? ++removed : ++added;
+            if (count <= MAX_SHOWN_LINES) {
+                String column = part.column() > 0 ? ":" + part.column() : "";
+                String place = isNumbered || part.column() > 0 ? key + ":" + part.line() + column : key;
+                line(String.valueOf(edit.sign()), place, part.text().replace("\n", ""));
+            }
+        }
+        if (Math.max(removed, added) > MAX_SHOWN_LINES) {
+            line(
+                    "~",
+                    key,
+                    "(" + Quantity.number(removed) + " removed and " + Quantity.number(added) + " added lines; at most "
+                            + MAX_SHOWN_LINES + " of each are shown)");
         }
     }
 

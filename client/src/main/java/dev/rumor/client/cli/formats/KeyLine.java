@@ -123,13 +123,17 @@ public final class KeyLine {
         return name("node").orElse(null);
     }
 
+    String key() {
+        return name("key").orElseThrow(() -> missing("key"));
+    }
+
     String flags() {
         return name(FLAGS).orElse("0");
     }
 
     /// Returns nothing if the value has expired.
     Optional<KeyChange> change() {
-        String key = name("key").orElseThrow(() -> missing("key"));
+        String key = key();
         Optional<byte[]> value = value();
         KeyChange change;
         if (!flag("deleted")) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Utf8;
@@ -23,7 +24,7 @@ public final class KeyLines {
     /// @throws RumorException with a sentence for the user if the file is invalid
     public static List<InputKey> readAll(File file) throws IOException {
         try (InputStream input = open(file)) {
-            return read(InputText.asUtf8(input, StandardCharsets.UTF_8));
+            return read(InputText.asUtf8(input, StandardCharsets.UTF_8), new SkippedKeys());
         }
     }
 
@@ -44,7 +45,7 @@ public final class KeyLines {
     /// Returns the keys that have not expired.
     ///
     /// @throws RumorException with a sentence for the user if a line is invalid
-    static List<InputKey> read(InputStream input) throws IOException {
+    static List<InputKey> read(InputStream input, SkippedKeys expired) throws IOException {
         // One character for each byte. Each line is decoded separately, so that an error names the right line.
         BufferedReader reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
         List<InputKey> keys = new ArrayList<>();
@@ -52,7 +53,8 @@ public final class KeyLines {
         for (String bytes = reader.readLine(); bytes != null; bytes = reader.readLine()) {
             line++;
             try {
-                parse(bytes.getBytes(StandardCharsets.ISO_8859_1), line).ifPresent(keys::add);
+                parse(bytes.getBytes(StandardCharsets.ISO_8859_1), line, expired)
+                        .ifPresent(keys::add);
             } catch (IllegalArgumentException invalid) {
                 throw InputKey.error(line, invalid.getMessage());
             }
@@ -65,7 +67,7 @@ public final class KeyLines {
                 + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'";
     }
 
-    private static Optional<InputKey> parse(byte[] bytes, int line) throws IOException {
+    private static Optional<InputKey> parse(byte[] bytes, int line, SkippedKeys expired) throws IOException {
         String text = Utf8.decode(bytes)
                 .map(Utf8::withoutMark)
                 .orElseThrow(() -> new IllegalArgumentException(wrongEncoding(bytes)));
@@ -75,8 +77,11 @@ public final class KeyLines {
         }
         KeyLine parsed = KeyLine.parse(text);
         String writer = parsed.writer();
-        return parsed.change()
-                .map(change -> new InputKey(change, KeyAttributes.NONE, line, writer, System.nanoTime()))
+        Optional<KeyChange> current = parsed.change();
+        if (current.isEmpty()) {
+            expired.add(parsed.key());
+        }
+        return current.map(change -> new InputKey(change, KeyAttributes.NONE, line, writer, System.nanoTime()))
                 .map(key -> key.withFlags(parsed.flags()));
     }
 }

@@ -20,7 +20,7 @@ final class StoreExports {
     private StoreExports() {}
 
     /// Accepts `consul kv export`, its objects without the array, and the answer of `/v1/kv/?recurse`.
-    static List<InputKey> consul(List<DocumentNode> documents, Consumer<String> notes) {
+    static List<InputKey> consul(List<DocumentNode> documents, SkippedKeys skipped, Consumer<String> notes) {
         List<InputKey> keys = new ArrayList<>();
         Set<String> scopes = new HashSet<>();
         int folders = 0;
@@ -38,6 +38,7 @@ final class StoreExports {
             byte[] value = base64(entry, "value");
             if (key.endsWith("/") && value.length == 0 && !isSet(entry, "flags")) {
                 folders++;
+                skipped.add(key);
             } else {
                 keys.add(InputKey.set(key, value, entry.line())
                         .withFlags(text(entry, "flags").orElse("0")));

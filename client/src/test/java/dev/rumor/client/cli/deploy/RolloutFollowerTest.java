@@ -13,6 +13,7 @@ import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.RolloutInfo;
@@ -99,7 +100,8 @@ class RolloutFollowerTest {
     @Test
     void aLongWaitNeedsTwoLinesPerMinute() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RolloutPrinter printer = new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false);
+        RolloutPrinter printer =
+                new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
         printer.show(report("running", HOUR));
         out.reset();
 

@@ -10,6 +10,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutInfo;
@@ -43,7 +44,8 @@ class RolloutPrinterTest {
     @ValueSource(strings = {"healthy", "failed", "silent"})
     void aThousandHostsNeedFewLines(String state) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RolloutPrinter progress = new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false);
+        RolloutPrinter progress =
+                new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
 
         for (int count = 0; count <= 1000; count += 20) {
             progress.show(RolloutReport.of(status("running", count, state)));

@@ -73,6 +73,14 @@ function firstDifference(before, after) {
   return `${sizes}; the first difference follows ${plural(long.findIndex((byte, k) => byte !== short[k]), "equal byte")}`;
 }
 
+// The lines that a text has more often than the other one.
+function surplusLines(text, other) {
+  const counts = new Map();
+  const add = (line, number) => counts.set(line, (counts.get(line) ?? 0) + number).get(line);
+  if (other) other.split("\n").forEach(line => add(line, 1));
+  return text ? text.split("\n").filter(line => add(line, -1) < 0) : [];
+}
+
 function compare(before, after) {
   const isHex = isBinary(before) || isBinary(after);
   if (isHex && [before, after].some(each => exists(each) && toBytes(each).length > MAX_COMPARED_BYTES)) return ["", firstDifference(before, after)];
@@ -82,8 +90,8 @@ function compare(before, after) {
   const patch = structuredPatch("", "", ...texts, "", "", { context: 3, maxEditLength: MAX_CHANGED_LINES });
   const lines = patch
     ? patch.hunks.flatMap(hunk => hunk.newStart > 1 ? [`@line ${hunk.newStart}`, ...hunk.lines] : hunk.lines)
-    : texts.flatMap((text, k) => text ? text.split("\n").map(line => "-+"[k] + line) : []);
-  const sizes = `${describe(before)} → ${describe(after)}${patch ? "" : "; too many lines differ, so all are shown as replaced"}`;
+    : texts.flatMap((text, k) => surplusLines(text, texts[1 - k]).map(line => "-+"[k] + line));
+  const sizes = `${describe(before)} → ${describe(after)}${patch ? "" : "; too many lines differ, so changes of their order are not shown"}`;
   return [withShortLines(lines).join("\n"), isSame(before, after) ? UNCHANGED : sizes, isHex];
 }
 

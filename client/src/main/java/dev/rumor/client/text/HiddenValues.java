@@ -1,0 +1,78 @@
+package dev.rumor.client.text;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/// Keeps the values of chosen keys out of output. It removes each text that can quote them, because a search for a
+/// value would miss its parts and its encodings. A gate can quote any key, so one pattern hides the details of all
+/// gates.
+@NullMarked
+public final class HiddenValues {
+
+    public static final HiddenValues NONE = new HiddenValues(List.of());
+    public static final String VALUE = "(hidden)";
+    public static final String DETAILS = "--hide-values hides the details";
+
+    /// Separates the quoted name of a gate from its output.
+    public static final String END_OF_GATE = "' failed: ";
+
+    private final Predicate<String> keys;
+    private final boolean hidesAny;
+
+    /// @throws IllegalArgumentException as [KeyPattern#anyOf]
+    public HiddenValues(List<String> patterns) {
+        keys = KeyPattern.anyOf(patterns);
+        hidesAny = !patterns.isEmpty();
+    }
+
+    public boolean hidesAny() {
+        return hidesAny;
+    }
+
+    public boolean hides(String key) {
+        return keys.test(key);
+    }
+
+    /// Shortens a message that ends with the failure of a gate, or with the refusal of a hidden value.
+    public String filter(String message) {
+        if (!hidesAny) {
+            return message;
+        }
+        int gate = message.indexOf(END_OF_GATE);
+        String text = gate < 0 ? message : message.substring(0, gate) + END_OF_GATE + DETAILS;
+        return ValueRefusal.parse(text)
+                .filter(refusal -> hides(refusal.key()))
+                .map(refusal ->
+                        refusal.summary() + ": " + DETAILS + (refusal.isOfSyntax() ? ValueRefusal.SYNTAX_ADVICE : ""))
+                .orElse(text);
+    }
+
+    /// In all nested objects, filters each `reason`, and replaces the value of a hidden `key` with `value_hidden`.
+    public JsonObject filter(JsonObject json) {
+        if (!hidesAny) {
+            return json;
+        }
+        boolean isHidden = json.fields().stream()
+                .anyMatch(field -> field.name().equals("key") && hides(String.valueOf(field.value())));
+        JsonObject filtered = new JsonObject();
+        for (JsonObject.Field field : json.fields()) {
+            if (isHidden && List.of("value", "value_base64").contains(field.name())) {
+                filtered.put("value_hidden", true);
+            } else {
+                filtered.put(field.name(), filterField(field.name(), field.value()));
+            }
+        }
+        return filtered;
+    }
+
+    private Object filterField(String name, Object value) {
+        if (value instanceof JsonObject json) {
+            return filter(json);
+        } else if (value instanceof Collection<?> items) {
+            return items.stream().map(each -> filterField(name, each)).toList();
+        }
+        return name.equals("reason") && value instanceof String reason ? filter(reason) : value;
+    }
+}
