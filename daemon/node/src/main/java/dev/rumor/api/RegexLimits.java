@@ -23,6 +23,12 @@ public record RegexLimits(int maxLength, int maxInstructions, int maxOptional) {
     ///
     /// @param failure gets the end of a sentence about the expression, such as "is malformed"
     public Predicate<CharSequence> compile(String regex, Function<String, RuntimeException> failure) {
+        var compiled = program(regex, failure);
+        return text -> compiled.matcher(text).find();
+    }
+
+    /// Like [#compile], for a caller that needs the size of the result.
+    public com.google.re2j.Pattern program(String regex, Function<String, RuntimeException> failure) {
         if (regex.length() > maxLength) {
             throw failure.apply("is longer than " + maxLength + " characters");
         }
@@ -40,7 +46,7 @@ public record RegexLimits(int maxLength, int maxInstructions, int maxOptional) {
             if (compiled.programSize() > maxInstructions) {
                 throw failure.apply("needs more than " + maxInstructions + " instructions; use * or +");
             }
-            return text -> compiled.matcher(text).find();
+            return compiled;
         } catch (PatternSyntaxException e) {
             throw failure.apply("is malformed: " + e.getDescription());
         }

@@ -7,16 +7,11 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
-import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.dialect.Dialect;
-import com.networknt.schema.keyword.AnnotationKeyword;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
-import com.networknt.schema.regex.RegularExpressions;
-import dev.rumor.api.RegexLimits;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -34,9 +29,7 @@ final class CompiledSchema {
     /// Generators write this `$schema` for the latest draft.
     private static final Pattern ANY_DRAFT = Pattern.compile("https?://json-schema\\.org/schema#?");
 
-    private static final RegexLimits REGEX_LIMITS = new RegexLimits(4_096, 20_000, 4_096);
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|.)");
-
+    private final MemoryBudget memory = new MemoryBudget("the compiled schema");
     private final Schema schema;
 
     /// The library would log an exception of [#compileRegex] as an error of the node.
@@ -46,12 +39,9 @@ final class CompiledSchema {
     CompiledSchema(String text) {
         JsonNode document = parse(text);
         try {
-            SchemaRegistry registry = registry();
-            String draft = registry.getDialect(document.path("$schema").asString(DRAFT.getDialectId()))
-                    .getId();
-            require(registry.getSchema(SchemaLocation.of(draft)), document, "");
-            // A second registry, so that the rule does not keep the compiled draft in memory.
-            schema = registry().getSchema(document);
+            Dialect draft = checkAgainstDraft(document);
+            memory.add(2L * text.length() + MeteredDialects.bytesOf(document));
+            schema = registry(memory, embeddingAdvice(draft, document)).getSchema(document);
             schema.initializeValidators();
         } catch (SchemaException e) {
             throw SchemaRun.explain(e);
@@ -60,6 +50,29 @@ final class CompiledSchema {
             throw new InvalidValueException(regexProblem);
         }
         SchemaRun.findProblem(schema, JsonNodeFactory.instance.objectNode()); // throws for a circle of references
+    }
+
+    /// Uses a registry of its own, so that the rule does not keep the compiled draft in memory.
+    private Dialect checkAgainstDraft(JsonNode document) {
+        SchemaRegistry registry = registry(
+                new MemoryBudget("the draft"), "set $schema to a standard draft, such as " + DRAFT.getDialectId());
+        Dialect draft = registry.getDialect(document.path("$schema").asString(DRAFT.getDialectId()));
+        require(registry.getSchema(SchemaLocation.of(draft.getId())), document, "");
+        return draft;
+    }
+
+    /// A relative address is valid only below an absolute one.
+    private static String embeddingAdvice(Dialect draft, JsonNode document) {
+        String id = draft.getIdKeyword();
+        boolean hasBase = document.path(id).asString("").contains(":");
+        return "copy its target into " + (draft.getKeywords().containsKey("$defs") ? "$defs" : "definitions")
+                + " under any name, and set the " + id + " of the copy to this address"
+                + (hasBase ? "" : ", and that of the schema to a URL such as https://example.org/schema.json");
+    }
+
+    /// The estimated memory. It can grow in [#check], because the library resolves some references only then.
+    long bytes() {
+        return memory.bytes();
     }
 
     void check(List<JsonNode> documents) {
@@ -89,7 +102,8 @@ final class CompiledSchema {
         return SchemaRun.normalise(document);
     }
 
-    private SchemaRegistry registry() {
+    /// @param advice for a reference to another document
+    private SchemaRegistry registry(MemoryBudget budget, String advice) {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .pathType(PathType.JSON_POINTER)
                 .locale(Locale.ROOT)
@@ -99,48 +113,24 @@ final class CompiledSchema {
         return SchemaRegistry.withDefaultDialect(
                 DRAFT,
                 builder -> builder.schemaRegistryConfig(config)
-                        .dialectRegistry(CompiledSchema::dialect)
-                        .schemaLoader(loader -> loader.allow(CompiledSchema::requireDraft)));
+                        .dialectRegistry(new MeteredDialects(budget))
+                        .schemaLoader(loader -> loader.allow(reference -> requireDraft(reference, advice))));
     }
 
-    /// By default, the library logs each unknown keyword, and keeps its name forever.
-    private static Dialect dialect(String id, SchemaRegistry registry) {
-        return Dialect.builder(new DefaultDialectRegistry().getDialect(id, registry))
-                .unknownKeywordFactory((name, context) -> new AnnotationKeyword(name))
-                .build();
-    }
-
-    private static boolean requireDraft(AbsoluteIri reference) {
+    private static boolean requireDraft(AbsoluteIri reference, String advice) {
         if (!DRAFTS.matcher(String.valueOf(reference)).matches()) {
-            throw new SchemaException(
-                    "the reference to '" + reference + "' leaves the schema; copy its target into $defs");
+            throw new SchemaException("the reference to '" + reference + "' leaves the schema; " + advice);
         }
         return true;
     }
 
-    private RegularExpression compileRegex(String regex) {
-        CpuBudget.check();
-        String translated = ESCAPE.matcher(RegularExpressions.replaceLongformCharacterProperties(regex))
-                .replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\x{$1}");
+    private RegularExpression compileRegex(String text) {
+        SchemaRegex regex = new SchemaRegex(text);
         try {
-            Predicate<CharSequence> compiled = REGEX_LIMITS.compile(translated, InvalidValueException::new);
-            return text -> matches(compiled, text);
-        } catch (InvalidValueException e) {
-            String problem =
-                    "the pattern '" + regex + "' " + e.problem() + " (RE2 has no lookaround and no backreferences)";
-            regexProblem = problem;
-            return text -> {
-                throw new SchemaException(problem);
-            };
+            regex.compile();
+        } catch (SchemaException | InvalidValueException e) {
+            regexProblem = String.valueOf(e.getMessage());
         }
-    }
-
-    /// The library logs each exception but its own, with names from the value.
-    private static boolean matches(Predicate<CharSequence> regex, String text) {
-        try {
-            return regex.test(new CpuBudget.MeteredText(text));
-        } catch (InvalidValueException e) {
-            throw new SchemaException(e);
-        }
+        return regex;
     }
 }

@@ -5,10 +5,10 @@ import dev.rumor.client.text.TerminalText;
 /// A value or a schema is invalid, or exceeds a limit. The message is one short line, although it can quote the text.
 final class InvalidValueException extends RuntimeException {
     private static final long serialVersionUID = 1;
-    private static final int MAX_CHARACTERS = 500;
+    static final int MAX_CHARACTERS = 500;
 
     InvalidValueException(String problem) {
-        super(TerminalText.escape(shorten(problem)), null, false, false);
+        super(TerminalText.escape(shorten(problem, MAX_CHARACTERS)), null, false, false);
     }
 
     static InvalidValueException at(long line, long column, String problem) {
@@ -30,9 +30,10 @@ final class InvalidValueException extends RuntimeException {
         return String.valueOf(getMessage());
     }
 
-    private static String shorten(String text) {
-        return text.codePointCount(0, text.length()) <= MAX_CHARACTERS
+    /// The time does not depend on the length of the text.
+    static String shorten(String text, int max) {
+        return text.length() <= 2 * max && text.codePointCount(0, text.length()) <= max
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_CHARACTERS)) + "...";
+                : text.substring(0, text.offsetByCodePoints(0, max)) + "...";
     }
 }

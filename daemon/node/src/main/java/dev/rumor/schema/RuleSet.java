@@ -35,7 +35,9 @@ public final class RuleSet {
         if (current.equals(entries)) {
             return this;
         }
-        return new RuleSet(current, current.stream().map(this::ruleOf).toList());
+        List<ValueRule> updated = current.stream().map(this::ruleOf).toList();
+        rules.stream().filter(rule -> !updated.contains(rule)).forEach(ValueRule::release);
+        return new RuleSet(current, updated);
     }
 
     private ValueRule ruleOf(KeyEntry entry) {

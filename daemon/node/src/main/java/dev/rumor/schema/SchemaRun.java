@@ -6,13 +6,13 @@ import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.ValidationLimitExceededException;
+import com.networknt.schema.annotation.Annotations;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -22,7 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class SchemaRun extends ExecutionContext {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int MAX_ERRORS = 20_000;
-    private static final int SHOWN_ERRORS = 3;
 
     /// The checks of the keyword `format` backtrack without a limit, so it is only an annotation, as in draft 2020-12.
     private static final ExecutionConfig CONFIG = ExecutionConfig.builder()
@@ -32,8 +31,12 @@ final class SchemaRun extends ExecutionContext {
             .maxEvaluationSteps(20 * ValueSyntax.MAX_ELEMENTS)
             .build();
 
+    private final FirstErrors errors = new FirstErrors(new ArrayList<>());
+    private final Annotations annotations = new OpenAnnotations();
+
     private SchemaRun() {
         super(CONFIG);
+        super.setErrors(errors);
     }
 
     /// Returns the first errors; empty if the document is valid.
@@ -50,7 +53,7 @@ final class SchemaRun extends ExecutionContext {
             throw new InvalidValueException(
                     "the validation exceeds its limit of " + e.getLimit() + unit + "; check the $ref of the schema");
         }
-        return run.getErrors().isEmpty() ? Optional.empty() : Optional.of(run.firstErrors());
+        return run.errors.isEmpty() ? Optional.empty() : Optional.of(run.errors.describe());
     }
 
     static InvalidValueException explain(Throwable failure) {
@@ -60,13 +63,9 @@ final class SchemaRun extends ExecutionContext {
                 : new InvalidValueException(String.valueOf(failure.getMessage()).replaceFirst("^: ", ""));
     }
 
-    private String firstErrors() {
-        return getErrors().stream()
-                .map(error ->
-                        InvalidValueException.place(error.getInstanceLocation().toString()) + error.getMessage())
-                .limit(SHOWN_ERRORS)
-                .distinct()
-                .collect(Collectors.joining("; "));
+    @Override
+    public Annotations getAnnotations() {
+        return annotations;
     }
 
     /// The validator calls this method before each keyword.
@@ -78,21 +77,23 @@ final class SchemaRun extends ExecutionContext {
 
     @Override
     public void addError(Error error) {
+        CpuBudget.check();
         super.addError(error);
         checkErrors();
     }
 
-    /// Keywords such as `anyOf` collect errors in a list of their own, and then add all of them.
+    /// A keyword sets a new list for its branches, and restores the previous one afterwards.
     @Override
-    public void setErrors(List<Error> errors) {
+    public void setErrors(List<Error> list) {
         checkErrors();
-        super.setErrors(errors);
+        super.setErrors(list instanceof FirstErrors ? list : new FirstErrors(list));
     }
 
+    /// Errors in a branch do not count, because another branch can accept the value.
     private void checkErrors() {
-        if (getErrors().size() > MAX_ERRORS) {
+        if (errors.size() > MAX_ERRORS) {
             throw new InvalidValueException(
-                    firstErrors() + "; the validation ends at its limit of " + MAX_ERRORS + " errors");
+                    errors.describe() + "; the validation ends at its limit of " + MAX_ERRORS + " errors");
         }
     }
 

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A rule and its system entry. The value of the entry is the format, a line break, and the schema.
 /// Any thread can use this class, but an event loop must not compile a rule or check a value.
@@ -30,9 +29,12 @@ public final class ValueRule {
     private static final int MAX_VIOLATIONS = 1_000;
     private static final int MAX_REPORT_CHARACTERS = 250_000;
 
+    /// All nodes of a process share it, as they share the heap. With 128 MiB, it holds a full [RuleSet] of
+    /// ordinary schemas, whose estimate is up to 24 times their text.
+    private static final CompiledCache<CompiledSchema> SCHEMAS = new CompiledCache<>(ValueSyntax.MAX_MEMORY * 3 / 2);
+
     private final SchemaRule definition;
     private final KeyPattern pattern;
-    private volatile @Nullable CompiledSchema compiled;
 
     public ValueRule(SchemaRule definition) {
         this.definition =
@@ -97,15 +99,27 @@ public final class ValueRule {
     private void compile() {
         String format = definition.format();
         if (format.equals(SchemaRule.JSON_SCHEMA)) {
-            if (compiled == null) {
-                compiled = new CompiledSchema(definition.jsonSchema());
-            }
+            schema();
         } else if (!SchemaRule.FORMATS.contains(format)) {
             throw new InvalidValueException("unknown format '" + format + "'; use "
                     + String.join(", ", SchemaRule.FORMATS) + " or a JSON Schema");
         } else if (!definition.jsonSchema().isEmpty()) {
             throw new InvalidValueException("the format " + format + " takes no JSON Schema");
         }
+    }
+
+    private CompiledSchema schema() {
+        CompiledSchema schema = SCHEMAS.get(definition.jsonSchema());
+        if (schema == null) {
+            schema = new CompiledSchema(definition.jsonSchema());
+            SCHEMAS.put(definition.jsonSchema(), schema, schema.bytes());
+        }
+        return schema;
+    }
+
+    /// Frees the compiled schema. A later check compiles it again.
+    void release() {
+        SCHEMAS.remove(definition.jsonSchema());
     }
 
     /// Needs a [CpuBudget]. A rule that this node cannot compile refuses all values.
@@ -116,11 +130,15 @@ public final class ValueRule {
     }
 
     private void check(String key, String text) {
-        CompiledSchema schema = compiled;
-        if (schema == null) {
+        if (!definition.format().equals(SchemaRule.JSON_SCHEMA)) {
             ValueSyntax.valueOf(definition.format().toUpperCase(Locale.ROOT)).check(text);
-        } else {
+            return;
+        }
+        CompiledSchema schema = schema();
+        try {
             schema.check(ValueSyntax.ofKey(key).orElse(ValueSyntax.JSON).parse(text));
+        } finally {
+            SCHEMAS.put(definition.jsonSchema(), schema, schema.bytes()); // it may have grown
         }
     }
 

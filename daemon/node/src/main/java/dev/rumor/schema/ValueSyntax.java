@@ -22,8 +22,13 @@ enum ValueSyntax {
     static final int MAX_DEPTH = 200;
     static final int MAX_DIGITS = 1_000;
 
-    /// Limits the memory of a parsed value, which needs up to 400 bytes for an element, to a tenth of the heap.
-    static final long MAX_ELEMENTS = Math.min(200_000, Runtime.getRuntime().maxMemory() / 4_000);
+    static final long MEMORY_CEILING = 80_000_000;
+
+    /// The limit for a parsed value, and for each [MemoryBudget].
+    static final long MAX_MEMORY = Math.min(MEMORY_CEILING, Runtime.getRuntime().maxMemory() / 10);
+
+    /// A parsed value needs up to 400 bytes for an element.
+    static final long MAX_ELEMENTS = MAX_MEMORY / 400;
 
     private static final Pattern DECIMAL = Pattern.compile("\\s*+([-+]?\\d++(\\.\\d++)?([eE][-+]?\\d++)?\\s*+)?");
 

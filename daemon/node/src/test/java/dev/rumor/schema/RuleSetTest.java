@@ -210,6 +210,39 @@ class RuleSetTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "draft-04, definitions, id, https://example.org/",
+        "draft-06, definitions, $id, ''",
+        "draft-07, definitions, $id, https://example.org/",
+        "draft/2019-09, $defs, $id, https://example.org/",
+        "draft/2020-12, $defs, $id, ''"
+    })
+    void theAdviceForASecondFileWorks(String draft, String place, String id, String base) {
+        String main = "{'$schema':'http://json-schema.org/" + draft + "/schema','items':{'$ref':'./b.json#/not'}"
+                + (base.isEmpty() ? "" : ",'" + id + "':'" + base + "a.json'");
+        String advice = check("k", "[]", schema(main + "}"));
+        assertThat(advice).contains("into " + place, "set the " + id);
+
+        String address = advice.replaceFirst(".*reference to '(.*?)'.*", "$1");
+        if (base.isEmpty()) {
+            main += ",'" + id + "':'" + advice.replaceFirst(".* such as ", "") + "'";
+        }
+        SchemaRule both = schema(main + ",'" + place + "':{'b':{'" + id + "':'" + address + "','not':{'maximum':1}}}}");
+        assertThat(check("k", "[1]", both)).isEqualTo("ok");
+        assertThat(check("k", "[2]", both)).contains("at /0: must have a maximum");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"anyOf", "oneOf"})
+    void branchesDecideAlsoAfterManyErrors(String keyword) {
+        SchemaRule rule = schema(keyword + ": [items: {type: string}, maxItems: 1, contains: {const: 2}]");
+        assertThat(check("k", "[" + "1,".repeat(21_000) + "2]", rule)).isEqualTo("ok");
+        assertThat(check("k", "[1,1,1,1,1]", rule))
+                .contains("at /0: integer found", "at /1: ")
+                .doesNotContain("omitted");
+    }
+
     private static String levels(String format) {
         return IntStream.range(0, 50).mapToObj(k -> format.formatted(k + 1, k)).collect(Collectors.joining());
     }
