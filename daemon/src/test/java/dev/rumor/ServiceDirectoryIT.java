@@ -86,6 +86,19 @@ class ServiceDirectoryIT {
     }
 
     @Test
+    void anEmptyFileDefinesNothing() throws IOException {
+        write("a.json", "{'service':{'name':'a'}}");
+        write("b.json", "{'service':{'name':'b'}}");
+        write("empty.json", "");
+        write("mark.json", "\uFEFF");
+        write("comment.json", "\uFEFF\r\n# generated\r\n");
+        Rumor node = nodes.start("n1", Map.of("services-dir", directory.toString()));
+        awaitServices(node, "a", "b");
+        write("b.json", "\n");
+        awaitServices(node, "a");
+    }
+
+    @Test
     void theDaemonFollowsTheLinksOfAConfigMap() throws IOException {
         write("..1/web.json", "{'service':{'name':'old'}}");
         write("..2/web.json", "{'service':{'name':'new'}}");

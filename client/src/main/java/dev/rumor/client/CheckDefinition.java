@@ -75,14 +75,14 @@ public final class CheckDefinition {
     ///
     /// @param address `HOST:PORT`; without a host, `localhost`
     public static CheckDefinition tcp(String address) {
-        return connecting(Kind.TCP, address);
+        return connecting(Kind.TCP, ServiceLimits.target("the address of a check", address));
     }
 
     /// Passing if the standard health service of a gRPC server reports `SERVING`.
     ///
     /// @param target `HOST:PORT` for the whole server, or `HOST:PORT/SERVICE`
     public static CheckDefinition grpc(String target) {
-        return connecting(Kind.GRPC, ServiceLimits.line("the address of a check", target, ServiceLimits.MAX_URL));
+        return connecting(Kind.GRPC, ServiceLimits.target("the address of a check", target));
     }
 
     /// Runs a program without a shell. Exit code 0 is passing, 1 is a warning, and every other is critical.
@@ -190,8 +190,9 @@ public final class CheckDefinition {
         return fields.notes;
     }
 
+    /// Notes of more than 512 characters are cut, and end with `...`.
     public CheckDefinition withNotes(String notes) {
-        return with(copy -> copy.notes = ServiceLimits.notes(notes));
+        return with(copy -> copy.notes = ServiceLimits.shortNotes(notes));
     }
 
     /// The default is 10 seconds.

@@ -53,6 +53,10 @@ public final class ServiceLimits {
     private static final Pattern HOST = Pattern.compile("[\\w.-]{1,253}");
     private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]{1," + MAX_NAME + "}");
 
+    /// Go accepts any host in brackets, and Fabio writes its IPv4 address so.
+    private static final Pattern NEEDLESS_BRACKETS =
+            Pattern.compile("^(\\w+://(?:[^/?#]*@)?|)\\[(" + HOST + ")](?=[:/?#]|$)");
+
     /// Resolvers accept one to four decimal, octal or hexadecimal numbers as an IPv4 address.
     private static final Pattern IPV4_WILDCARD = Pattern.compile("(0[xX])?0+(\\.(0[xX])?0+){0,3}\\.?");
 
@@ -69,6 +73,15 @@ public final class ServiceLimits {
     /// The notes of a check, or the reason for maintenance.
     public static String notes(String notes) {
         return text("the notes or the reason", notes, MAX_VALUE);
+    }
+
+    /// Cuts the notes of a check to their limit. They are only a description, so they must not stop a registration.
+    public static String shortNotes(String notes) {
+        if (notes.length() <= MAX_VALUE) {
+            return notes(notes);
+        }
+        int end = MAX_VALUE - "...".length();
+        return notes(notes.substring(0, Character.isLowSurrogate(notes.charAt(end)) ? end - 1 : end) + "...");
     }
 
     /// Parses member tags of the form `NAME=VALUE`. A name alone has an empty value.
@@ -132,10 +145,16 @@ public final class ServiceLimits {
                 .matches();
     }
 
+    /// Removes needless brackets from a URL or an address, so that Java and older members can read it.
+    static String target(String subject, String text) {
+        return NEEDLESS_BRACKETS.matcher(line(subject, text, MAX_URL)).replaceFirst("$1$2");
+    }
+
     /// The messages do not repeat the URL, which can contain a secret.
-    static String url(String url) {
+    static String url(String text) {
+        String url = target("the URL of a check", text);
         String problem = "the URL of a check must have the form http://HOST[:PORT]/PATH or https://HOST[:PORT]/PATH";
-        URI uri = uri(line("the URL of a check", url, MAX_URL), problem);
+        URI uri = uri(url, problem);
         require("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()), problem);
         require(uri.getRawAuthority() != null, problem);
         return url;

@@ -63,4 +63,22 @@ class ServiceLimitsTest {
                 .contains("web")
                 .doesNotContain("secret");
     }
+
+    @Test
+    void onlyAnIpv6AddressKeepsItsBrackets() {
+        assertThat(CheckDefinition.http("http://[127.0.0.1]:9998/a?[b]").target())
+                .isEqualTo("http://127.0.0.1:9998/a?[b]");
+        assertThat(CheckDefinition.http("https://u:p@[web]").target()).isEqualTo("https://u:p@web");
+        assertThat(CheckDefinition.http("http://[::1]/").target()).isEqualTo("http://[::1]/");
+        assertThat(CheckDefinition.tcp("[127.0.0.1]:80")).isEqualTo(CheckDefinition.tcp("127.0.0.1:80"));
+        assertThat(CheckDefinition.grpc("[web]:80/a")).isEqualTo(CheckDefinition.grpc("web:80/a"));
+        assertRefused(() -> CheckDefinition.http("http://[a]b/"), "http://HOST");
+    }
+
+    @Test
+    void longNotesAreCutBetweenCharacters() {
+        assertThat(HTTP.withNotes("a".repeat(512)).notes()).isEqualTo("a".repeat(512));
+        assertThat(HTTP.withNotes("a".repeat(513)).notes()).isEqualTo("a".repeat(509) + "...");
+        assertThat(HTTP.withNotes("😀".repeat(300)).notes()).isEqualTo("😀".repeat(254) + "...");
+    }
 }

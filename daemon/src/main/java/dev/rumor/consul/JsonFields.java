@@ -96,7 +96,8 @@ public final class JsonFields {
         return (JsonFields) parse(syntax, bytes, JsonToken.START_OBJECT, new Reader(Integer.MAX_VALUE));
     }
 
-    /// Also accepts comments and trailing commas, because people write these files.
+    /// Also accepts comments and trailing commas, because people write these files. A file without a value has no
+    /// fields, because a template can render nothing.
     ///
     /// @param largeArrays the fields that only [#forEachObject] can read, in lower case
     public static JsonFields parseFile(byte[] bytes, Set<String> largeArrays) {
@@ -110,7 +111,10 @@ public final class JsonFields {
 
     private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, Reader reader) {
         try (JsonParser parser = syntax.createParser(bytes)) {
-            if (parser.nextToken() == start) {
+            if (parser.nextToken() == null && syntax == FILES) {
+                return new JsonFields(1);
+            }
+            if (parser.currentToken() == start) {
                 Object value = reader.read(parser, 0);
                 if (parser.nextToken() == null) {
                     return value;

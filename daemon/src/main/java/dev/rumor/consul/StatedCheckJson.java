@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ final class StatedCheckJson {
                 json.text("Name"),
                 Check.KIND,
                 status.isEmpty() ? CheckStatus.CRITICAL : CheckStatus.parse(status),
-                json.text("Notes"),
+                ServiceLimits.shortNotes(json.text("Notes")),
                 new String(output, 0, output.length),
                 json.text("ServiceID"));
         return new Check(state, new String(JsonBytes.of(out -> copy(json.object("Definition"), out)), UTF_8));

@@ -65,6 +65,13 @@ class ExternalServicesIT {
     }
 
     @Test
+    void longNotesAreCut() throws IOException {
+        AgentClient agent = start("n1");
+        agent.put(REGISTER, onDb(LEDGER + ",'Check':{'Name':'up','Notes':'" + "a".repeat(600) + "'}"));
+        assertThat(agent.get(HEALTH).each("/Checks/0/Notes")).containsExactly("a".repeat(509) + "...");
+    }
+
+    @Test
     void aRegistrationIsReadAsItWasWritten() throws IOException {
         AgentClient agent = start("n1");
         String check =
