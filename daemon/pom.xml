@@ -310,6 +310,12 @@
                   <patternset includes="org/sqlite/native/*/*/lib*" excludes="**/x86/* **/arm/* **/armv6/*"/>
                   <cutdirsmapper dirs="3"/>
                 </unzip>
+                <!-- Likewise for Netty. The name of each library contains its processor. -->
+                <unzip dest="${project.build.directory}/native">
+                  <fileset dir="${project.build.directory}/lib" includes="netty-transport-native-epoll-*.jar"/>
+                  <patternset includes="META-INF/native/*.so"/>
+                  <flattenmapper/>
+                </unzip>
                 <exec executable="sh" failonerror="false" failifexecutionfails="false" timeout="600000">
                   <arg file="../rumor"/>
                   <arg value="create-caches"/>

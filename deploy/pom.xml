@@ -323,7 +323,7 @@
                 </copy>
                 <copy todir="${program}">
                   <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar native/**"/>
-                  <fileset dir="${portable}" includes="native/Linux/x86_64/*"/>
+                  <fileset dir="${portable}" includes="native/Linux/x86_64/* native/*_x86_64.so"/>
                 </copy>
                 <!-- A start-up cache records the time of each jar, and the packages contain this time. -->
                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">

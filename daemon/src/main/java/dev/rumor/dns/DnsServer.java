@@ -122,6 +122,10 @@ public final class DnsServer implements AutoCloseable {
 
     /// Returns the cause of a failure.
     private @Nullable Throwable bindUdp(InetSocketAddress local, DnsResponder responder, Logger log) {
+        if (!EPOLL && local.getAddress().isAnyLocalAddress()) {
+            log.warn("DNS may answer from another address than the one that was asked, because epoll is not available;"
+                    + " give --dns one address of this host");
+        }
         if (!EPOLL || !local.getAddress().isAnyLocalAddress()) {
             return udp(new DnsDatagrams(responder, log))
                     .bind(local)

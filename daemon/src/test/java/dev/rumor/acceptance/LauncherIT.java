@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,6 +96,17 @@ class LauncherIT {
                         line.matches(".* (org\\.sqlite|java\\.sql|dev\\.rumor\\.storage\\.keys)\\.[\\w.]+ source: .*"))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("source: shared objects file"));
+    }
+
+    /// DNS needs epoll, and a temporary directory can forbid programs.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void nettyUsesTheUnpackedLibrary() throws IOException {
+        try (Program daemon = rumor("daemon", "--listen=127.0.0.1:0", "--ephemeral")) {
+            await("the ready line").until(() -> !daemon.outputLines().isEmpty() || !daemon.isAlive());
+            assertThat(Files.readAllLines(Path.of("/proc/" + daemon.pid() + "/maps")))
+                    .anyMatch(line -> line.contains("/target/native/libnetty_transport_native_epoll"));
+        }
     }
 
     @Test

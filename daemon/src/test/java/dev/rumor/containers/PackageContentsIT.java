@@ -40,7 +40,7 @@ class PackageContentsIT {
         assertThat(Docker.execute(List.of("sh", "-c", "cd deploy/target && " + list), Map.of()))
                 .contains("licenses/THIRD-PARTY.txt", "licenses/jackson-core/NOTICE", "licenses/protobuf-java/LICENSE")
                 .contains("licenses/sqlite-jdbc/LICENSE.zentus", "licenses/sqlite-jdbc/NOTICE")
-                .contains("native/Linux/x86_64/libsqlitejdbc.so")
+                .contains("native/Linux/x86_64/libsqlitejdbc.so", "native/libnetty_transport_native_epoll_x86_64.so")
                 .contains("netty-codec-dns", "netty-codec-http2", "netty-transport-native-epoll")
                 .doesNotContain("netty-codec-mqtt", "netty-codec-native-quic");
     }

@@ -78,7 +78,8 @@ class PackagesIT {
                 .ignoreExceptions()
                 .until(() ->
                         !sh("grep --count the-value /var/lib/rumor/n3/keys.db").isEmpty());
-        assertThat(sh("runuser -u rumor -- sh -c 'cat /proc/[0-9]*/maps 2>/dev/null || true' | grep sqlitejdbc"))
+        assertThat(sh("runuser -u rumor -- sh -c 'cat /proc/[0-9]*/maps 2>/dev/null || true' | grep /native/"))
+                .contains("/usr/lib/rumor/native/libnetty_transport_native_epoll_x86_64.so")
                 .contains("/usr/lib/rumor/native/Linux/x86_64/libsqlitejdbc.so");
 
         assertThat(sh("runuser -u nobody rumor status 2>&1 || true")).contains("token");
