@@ -350,4 +350,14 @@ class WatchApplyIT {
         set("a", "3");
         awaitFile("runs", "121232");
     }
+
+    /// Otherwise, `pgrep -f NAME` would find them, and `pkill -f NAME` would end them.
+    @Test
+    void neitherTheWatcherNorItsShellShowsTheArguments() {
+        set("a", "1");
+        start("--exec 'cat /proc/$$/cmdline /proc/$PPID/cmdline >seen; env >variables\nprintf \"a  *\" >billing'");
+        awaitFile("billing", "a  *");
+        assertThat(home.resolve("seen")).content().contains("watch").doesNotContain("billing", prefix());
+        assertThat(home.resolve("variables")).content().doesNotContain("RUMOR_ARGUMENT", "RUMOR_SCRIPT");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.HiddenArguments;
 import dev.rumor.client.cli.common.Stdio;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,7 +21,7 @@ public final class ClientProgram {
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
-            System.exit(run(arguments));
+            System.exit(run(HiddenArguments.appendTo(arguments)));
         }
     }
 

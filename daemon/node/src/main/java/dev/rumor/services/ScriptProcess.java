@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,8 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class ScriptProcess {
 
     /// Leads a new process group, which also has the children whose parent has ended. The background job kills the
-    /// group when the daemon closes the pipe, so this works even after a SIGKILL of the daemon. The shell does not
-    /// interpret the arguments.
+    /// group when the daemon closes the pipe, so this works even after a SIGKILL of the daemon.
     private static final String SUPERVISOR = """
             exec 3<&0 </dev/null 2>/dev/null
             (trap '' TERM; read -r _ <&3; kill -s KILL 0) >/dev/null &
@@ -33,11 +33,14 @@ final class ScriptProcess {
             exit $code
             """;
 
+    /// Has the supervisor and the arguments. On a command line, `pgrep -f NAME` would find the supervisor, and pass.
+    private static final String VARIABLE = "RUMOR_SCRIPT";
+
     /// Empty on macOS and in the container image.
     private static final List<String> PREFIX = Stream.of("/usr/bin/setsid", "/bin/setsid")
             .filter(setsid -> new File(setsid).canExecute() && new File("/bin/sh").canExecute())
             .limit(1)
-            .flatMap(setsid -> Stream.of(setsid, "/bin/sh", "-c", SUPERVISOR, "rumor-check"))
+            .flatMap(setsid -> Stream.of(setsid, "/bin/sh", "-c", "eval \"$" + VARIABLE + "\"", "rumor-check"))
             .toList();
 
     private static final int MAX_OUTPUT_BYTES = 4096;
@@ -47,13 +50,19 @@ final class ScriptProcess {
     private byte[] tail = {};
 
     ScriptProcess(List<String> args) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(PREFIX.stream(), args.stream()).toList());
+        ProcessBuilder builder = new ProcessBuilder(PREFIX.isEmpty() ? args : PREFIX);
         builder.environment().keySet().removeIf(name -> name.startsWith("RUMOR_") || name.equals("NOTIFY_SOCKET"));
+        if (!PREFIX.isEmpty()) {
+            builder.environment().put(VARIABLE, "unset " + VARIABLE + "; set -- " + quote(args) + "\n" + SUPERVISOR);
+        }
         process = builder.redirectErrorStream(true).start();
         if (PREFIX.isEmpty()) {
             closeInput();
         }
+    }
+
+    private static String quote(List<String> args) {
+        return args.stream().map(each -> "'" + each.replace("'", "'\\''") + "'").collect(Collectors.joining(" "));
     }
 
     /// Returns the exit code, or nothing after the timeout. It polls, because a read cannot be interrupted and a

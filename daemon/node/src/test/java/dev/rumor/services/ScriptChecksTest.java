@@ -65,6 +65,23 @@ class ScriptChecksTest {
     }
 
     @Test
+    void quotesAndLineBreaksStayInTheirArgument() {
+        String text = "it's \"a\"\n`b` \\'$(c)";
+        assertThat(run(CheckDefinition.script(List.of("printf", "%s", text))).detail())
+                .isEqualTo(text);
+    }
+
+    /// Otherwise, `pgrep -f NAME` would always find a process.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theSupervisorDoesNotShowTheArguments() {
+        assertThat(run(shell("cat /proc/$PPID/cmdline; echo \"$RUMOR_SCRIPT\" # billing.jar"))
+                        .detail())
+                .contains("rumor-check")
+                .doesNotContain("billing.jar");
+    }
+
+    @Test
     void aMissingProgramIsNamedOnlyLocally() {
         Result missing = run(CheckDefinition.script(List.of(directory + "/secret")));
         assertThat(missing.status()).isEqualTo(CheckStatus.CRITICAL);

@@ -1,9 +1,11 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.cli.common.HiddenArguments;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -15,6 +17,10 @@ import org.jspecify.annotations.NullMarked;
 /// this process holds open. If the pipe closes before the command has finished, the guard stops the command.
 @NullMarked
 final class GuardedProcess implements AutoCloseable {
+
+    /// Runs the script in a variable. On a command line, `pgrep -f NAME` and `pkill -f NAME` would find their own
+    /// shell.
+    private static final String EVALUATE = "eval \"unset RUMOR_SCRIPT; $RUMOR_SCRIPT\"";
 
     /// Waits until the guard exists. A new session is also a process group, in which the guard finds children
     /// whose parent has ended. But it has no terminal, which `sudo` and `ssh` need. A command that keeps the
@@ -68,12 +74,12 @@ final class GuardedProcess implements AutoCloseable {
 
     static GuardedProcess start(String text, Map<String, String> environment, CommandOutput output)
             throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", START, "sh", text);
+        ProcessBuilder builder = shell(START, text);
         builder.environment().putAll(environment);
         Process command = output.start(builder);
         try (OutputStream permission = command.getOutputStream()) {
             String pid = String.valueOf(command.pid());
-            Process guard = new ProcessBuilder("sh", "-c", START_GUARD, "sh", GUARD, "rumor-guard", pid)
+            Process guard = shell(START_GUARD, GUARD, "rumor-guard", pid)
                     .redirectError(Redirect.DISCARD)
                     .start();
             if (guard.getInputStream().read() < 0) {
@@ -84,6 +90,14 @@ final class GuardedProcess implements AutoCloseable {
             permission.write('\n');
             return process;
         }
+    }
+
+    private static ProcessBuilder shell(String start, String script, String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", start, "sh", EVALUATE);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().keySet().removeIf(name -> name.startsWith(HiddenArguments.PREFIX));
+        builder.environment().put("RUMOR_SCRIPT", script);
+        return builder;
     }
 
     /// Returns whether the command has finished within this time.
