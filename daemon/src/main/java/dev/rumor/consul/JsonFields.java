@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ public final class JsonFields {
 
     static final int MAX_DEPTH = 16;
     private static final int MAX_QUOTED = 64;
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
     private static final JsonFactory FILES = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -101,6 +103,9 @@ public final class JsonFields {
     ///
     /// @param largeArrays the fields that only [#forEachObject] can read, in lower case
     public static JsonFields parseFile(byte[] bytes, Set<String> largeArrays) {
+        if (Arrays.equals(bytes, BYTE_ORDER_MARK)) { // Jackson skips it only before other text
+            return new JsonFields(1);
+        }
         return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES, bytes, largeArrays));
     }
 
