@@ -353,11 +353,11 @@ class WatchApplyIT {
 
     /// Otherwise, `pgrep -f NAME` would find them, and `pkill -f NAME` would end them.
     @Test
-    void neitherTheWatcherNorItsShellShowsTheArguments() {
+    void neitherTheWatcherNorItsShellShowsTheCommand() {
         set("a", "1");
         start("--exec 'cat /proc/$$/cmdline /proc/$PPID/cmdline >seen; env >variables\nprintf \"a  *\" >billing'");
         awaitFile("billing", "a  *");
-        assertThat(home.resolve("seen")).content().contains("watch").doesNotContain("billing", prefix());
+        assertThat(home.resolve("seen")).content().contains("watch", prefix()).doesNotContain("billing");
         assertThat(home.resolve("variables")).content().doesNotContain("RUMOR_ARGUMENT", "RUMOR_SCRIPT");
     }
 }

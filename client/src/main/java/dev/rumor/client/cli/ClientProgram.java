@@ -21,7 +21,7 @@ public final class ClientProgram {
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
-            System.exit(run(HiddenArguments.appendTo(arguments)));
+            System.exit(run(HiddenArguments.reveal(arguments)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.common;
 
-import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /// The arguments that the launcher passes in the environment, so that `pgrep -f` does not see them.
@@ -12,12 +11,13 @@ public final class HiddenArguments {
 
     private HiddenArguments() {}
 
-    /// The count is a system property, because a process can inherit variables.
-    public static String[] appendTo(String[] visible) {
-        int count = Integer.getInteger("rumor.arguments", 0);
-        String[] all = Arrays.copyOf(visible, visible.length + count);
-        for (int k = 0; k < count; k++) {
-            all[visible.length + k] = System.getenv().getOrDefault(PREFIX + (k + 1), "");
+    /// The launcher has replaced each of them with the name of its variable.
+    public static String[] reveal(String[] visible) {
+        String[] all = visible.clone();
+        for (int k = 0; k < all.length; k++) {
+            if (all[k].startsWith(PREFIX)) {
+                all[k] = System.getenv().getOrDefault(all[k], all[k]);
+            }
         }
         return all;
     }
