@@ -262,3 +262,27 @@ groups:
         annotations:
           summary: "paused rollouts in {{ $labels.cluster }}: {{ $value }}"
           description: Members can show different values. `rumor rollout status` names the reason.
+
+      - alert: RumorWatcherFailing
+        expr: |
+          rumor_watchers_failing
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "failing watchers on {{ $labels.node }}: {{ $value }}"
+          description: Programs on this host can have old values. `rumor doctor` names the watchers.
+
+      - alert: RumorFileInvalid
+        expr: |
+          rumor_files_invalid
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "invalid files on {{ $labels.node }}: {{ $value }}"
+          description: The daemon ignores them, and its next start can fail. `rumor doctor` names the files.

@@ -443,3 +443,36 @@ tests:
                 one member. Check their network and their load.
       - eval_time: 9m
         alertname: RumorMemberFlapping
+
+  - name: a lasting problem of a watcher or a file is reported for its member
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_watchers_failing{job="rumor",instance="a:7500"}
+        values: 2x28 0x11
+      - series: rumor_files_invalid{job="rumor",instance="a:7500"}
+        values: 2x28 0x11
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RumorWatcherFailing
+      - eval_time: 6m
+        alertname: RumorWatcherFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: "failing watchers on n1: 2"
+              description: Programs on this host can have old values. `rumor doctor` names the watchers.
+      - eval_time: 9m
+        alertname: RumorWatcherFailing
+      - eval_time: 4m
+        alertname: RumorFileInvalid
+      - eval_time: 6m
+        alertname: RumorFileInvalid
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: "invalid files on n1: 2"
+              description: The daemon ignores them, and its next start can fail. `rumor doctor` names the files.
+      - eval_time: 9m
+        alertname: RumorFileInvalid

@@ -11,7 +11,6 @@ import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.Version;
-import dev.rumor.settings.ConfigSources;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,28 +30,22 @@ final class DaemonRun {
 
     private static final int MAX_BOOT_DELAY_SECONDS = 10;
 
-    private final SettingArguments arguments;
     private final Stdio stdio;
     private final Map<String, String> environment;
 
     /// A signal that arrives during the start is handled after it.
     private final CompletableFuture<Runnable> onHangup = new CompletableFuture<>();
 
-    private final ConfigSources sources;
+    private final SettingFiles settings;
     private final Config config;
 
     /// @throws IllegalArgumentException with a sentence for the user if a setting is invalid
     DaemonRun(SettingArguments arguments, Stdio stdio, Map<String, String> environment) {
-        this.arguments = arguments;
         this.stdio = stdio;
         this.environment = environment;
         Hangup.handle(() -> onHangup.join().run());
-        this.sources = readSources();
-        this.config = ProgramSettings.config(sources);
-    }
-
-    private ConfigSources readSources() {
-        return arguments.addTo(new ConfigSources(ProgramSettings.DAEMON), environment);
+        this.settings = new SettingFiles(arguments, environment);
+        this.config = ProgramSettings.config(settings.started());
     }
 
     /// Returns the exit code when the node has ended.
@@ -75,12 +68,14 @@ final class DaemonRun {
         Logging.start(config.get(ProgramSettings.LOG_FORMAT), Level.INFO);
         limitAddressCache();
         logStart(config);
-        return DaemonNode.start(config, NodeObserver.NONE);
+        DaemonNode node = DaemonNode.start(config, NodeObserver.NONE);
+        node.rumor().host().addFileCheck(settings::problems);
+        return node;
     }
 
     void awaitReady(DaemonNode node, NodeLifecycle lifecycle) throws InterruptedException {
         Logger log = LoggerFactory.getLogger("rumor." + config.name());
-        DaemonReload reload = new DaemonReload(sources, this::readSources, log);
+        DaemonReload reload = new DaemonReload(settings, log);
         onHangup.complete(() -> {
             reload.run(node.rumor().host().security());
             node.reloadServiceFiles();

@@ -122,6 +122,7 @@ final class FrontEnds implements AutoCloseable {
         // Without a directory, the services from the files of an earlier start must not remain.
         serviceFiles.ifPresentOrElse(
                 files -> files.follow(services), () -> services.replaceFromFiles(List.of(), List.of()));
+        serviceFiles.ifPresent(files -> rumor.host().addFileCheck(files::problems));
         bound.forEach((kind, each) -> {
             each.open().accept(rumor);
             if (kind != Kind.DNS && !config.isSecured()) {

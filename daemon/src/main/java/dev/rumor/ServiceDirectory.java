@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.api.FileProblem;
 import dev.rumor.api.NodeApi;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
@@ -38,6 +39,8 @@ import org.slf4j.Logger;
 @NullMarked
 final class ServiceDirectory implements AutoCloseable {
 
+    private static final String FILE = "the service file ";
+    private static final String FILES = "the service files in ";
     private static final int MAX_FILES = 1024;
     private static final long MAX_BYTES = 8 << 20;
     private static final long POLL_MILLIS = 1000;
@@ -47,12 +50,16 @@ final class ServiceDirectory implements AutoCloseable {
 
     private record Daemon(Rights rights, boolean isOnThisHost, String address) implements Principal {}
 
+    /// The result of the last load, and the [#fingerprint()] of its files.
+    private record Loaded(List<String> fingerprint, List<FileProblem> problems) {}
+
     private final Path directory;
     private final Logger log;
     private final Semaphore reloads = new Semaphore(0);
     private final AtomicReference<CompletableFuture<List<String>>> nextLoad =
             new AtomicReference<>(new CompletableFuture<>());
     private volatile boolean isClosed;
+    private volatile Loaded lastLoad = new Loaded(List.of(), List.of());
 
     /// The files that the node has accepted.
     private Map<Path, ServiceFile> accepted = Map.of();
@@ -106,6 +113,28 @@ final class ServiceDirectory implements AutoCloseable {
         CompletableFuture<List<String>> errors = nextLoad.get().copy();
         reloads.release();
         return errors;
+    }
+
+    /// The files that are not loaded, or will not be. Any thread can call this method, which waits for the disk.
+    List<FileProblem> problems() {
+        Loaded last = lastLoad;
+        return last.fingerprint().equals(fingerprint()) ? last.problems() : check(directory);
+    }
+
+    /// Reads the files without loading them.
+    static List<FileProblem> check(Path directory) {
+        List<FileProblem> problems = new ArrayList<>();
+        Map<Path, ServiceFile> files = new TreeMap<>();
+        try {
+            for (Path file : list(directory)) {
+                problems.addAll(FileProblem.find(
+                        FILE + file, () -> files.put(file, ServiceFile.read(file, files.values()))));
+            }
+            ServiceFile.merge(files);
+        } catch (IOException failed) {
+            problems.add(FileProblem.of(FILES + directory, failed));
+        }
+        return problems;
     }
 
     private void poll(Services services) throws InterruptedException {
@@ -162,14 +191,15 @@ final class ServiceDirectory implements AutoCloseable {
         return files;
     }
 
-    private Map<Path, ServiceFile> read(List<String> errors) throws IOException {
+    private Map<Path, ServiceFile> read(List<FileProblem> errors) throws IOException {
         listed = list(directory);
         Map<Path, ServiceFile> files = new TreeMap<>();
         for (Path file : listed) {
             try {
                 files.put(file, ServiceFile.read(file, files.values()));
             } catch (IOException invalid) {
-                errors.add(invalid.getMessage() + "; its previous services remain");
+                errors.add(FileProblem.of(FILE + file, invalid)
+                        .withReason(invalid.getMessage() + "; its previous services remain"));
                 Optional.ofNullable(accepted.get(file)).ifPresent(kept -> files.put(file, kept));
             }
         }
@@ -178,25 +208,31 @@ final class ServiceDirectory implements AutoCloseable {
 
     /// Logs and returns the errors.
     List<String> load(Services services) {
-        List<String> errors = new ArrayList<>();
+        List<String> fingerprint = fingerprint();
+        List<FileProblem> errors = new ArrayList<>();
         try {
             Map<Path, ServiceFile> files = read(errors);
             try {
                 publish(services, files);
             } catch (IOException refused) {
                 publishEach(services, files)
-                        .forEach((file, e) -> errors.add("cannot load the service file " + file + ": " + e.getMessage()
-                                + "; its previous services remain"));
+                        .forEach((file, e) -> errors.add(FileProblem.of(FILE + file, e)
+                                .withReason("cannot load " + FILE + file + ": " + e.getMessage()
+                                        + "; its previous services remain")));
             }
             warnOfSettings(ServiceFile.merge(accepted).settings());
         } catch (IOException failed) {
-            errors.add("no service file was loaded: " + failed.getMessage() + "; the previous services remain");
+            errors.add(FileProblem.of(FILES + directory, failed)
+                    .withReason(
+                            "no service file was loaded: " + failed.getMessage() + "; the previous services remain"));
         }
         services.stopScripts(scriptsWithoutFile());
+        lastLoad = new Loaded(fingerprint, errors);
+        List<String> reasons = errors.stream().map(FileProblem::reason).toList();
         if (!isClosed) {
-            errors.forEach(log::warn);
+            reasons.forEach(log::warn);
         }
-        return errors;
+        return reasons;
     }
 
     /// Applies one group of files at a time, so that a refused file does not block the others. Deleted files are

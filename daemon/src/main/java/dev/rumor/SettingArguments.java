@@ -3,6 +3,7 @@ package dev.rumor;
 import dev.rumor.client.text.UserText;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,10 +56,15 @@ record SettingArguments(Map<Setting<?>, String> values, Optional<String> file) {
     /// @throws IllegalArgumentException with a sentence for the user if a source contains an unknown setting
     ConfigSources addTo(ConfigSources sources, Map<String, String> environment) {
         sources.addOptions(values).addEnvironment(environment);
+        return path(environment).map(sources::addFile).orElse(sources);
+    }
+
+    /// The settings file.
+    Optional<Path> path(Map<String, String> environment) {
         if (file.isPresent()) {
-            return sources.addFile(UserText.path(file.get()));
+            return Optional.of(UserText.path(file.get()));
         }
         String variable = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
-        return UserText.value(variable).isEmpty() ? sources : sources.addFile(UserText.pathOfVariable(variable));
+        return UserText.value(variable).isEmpty() ? Optional.empty() : Optional.of(UserText.pathOfVariable(variable));
     }
 }

@@ -52,6 +52,7 @@ final class Connection implements AutoCloseable {
     private final ReentrantLock sendLock = new ReentrantLock();
     private volatile boolean hasExchangedVersions;
     private volatile boolean runsRelease02;
+    private volatile boolean isBeforeRelease05;
 
     /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
@@ -213,10 +214,34 @@ final class Connection implements AutoCloseable {
         if (hasExchangedVersions || reply.getId() != VersionExchange.FIRST_REQUEST) {
             return reply;
         }
+        noteVersions(reply);
+        return receiveFrame(extraTime);
+    }
+
+    private void noteVersions(ClientReply reply) {
         VersionExchange.check(address, reply);
         runsRelease02 = !reply.hasVersions();
+        isBeforeRelease05 = runsRelease02 || reply.getVersions().getDaemon().matches("0\\.[0-4]\\..*");
         hasExchangedVersions = true;
-        return receiveFrame(extraTime);
+    }
+
+    /// Waits for the answer to the first request, and closes the connection if this fails.
+    void awaitVersions() {
+        try {
+            ClientReply reply = receiveFrame(Duration.ZERO);
+            noteVersions(
+                    reply.getId() == VersionExchange.FIRST_REQUEST
+                            ? reply
+                            : checkReply(reply, ClientReply.AnsweredCase.VERSIONS));
+        } catch (RumorException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /// Known after the first reply.
+    boolean isBeforeRelease05() {
+        return isBeforeRelease05;
     }
 
     private ClientReply receiveFrame(Duration extraTime) {

@@ -25,6 +25,8 @@ public record Finding(Severity severity, String kind, String member, String mess
             "duplicate",
             "certificate",
             "secret_file",
+            "file",
+            "watcher",
             "unknown");
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.

@@ -12,7 +12,8 @@ public sealed interface KeyEvent {
     /// @param winner has replaced `lost`; a later write may have replaced it in the meantime
     record Conflict(KeyValue lost, KeyValue winner) implements KeyEvent {}
 
-    /// The following events contain all current values, because the cursor was too old. Discard all other values.
+    /// The following events contain all current values, because the cursor was too old, the client has new rights,
+    /// or the cluster was restored. Discard all other values, but see [KeyWatch#readablePrefixes].
     record Reset() implements KeyEvent {}
 
     /// The watcher has received all changes up to this cursor.

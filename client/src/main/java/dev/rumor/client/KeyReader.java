@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /// Receives keys and their changes from one daemon. It has its own connection, so that a slow reader does not
 /// delay other requests.
@@ -61,6 +62,13 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     /// @param value that of the last event
     AttributedValue withAttributes(KeyValue value) {
         return new AttributedValue(value, batch.attributesOf(value));
+    }
+
+    /// The [KeyBatch.Scope#readable] of the last event. Empty if the daemon is too old to name these parts.
+    Optional<List<String>> readable() {
+        return connection.isBeforeRelease05()
+                ? Optional.empty()
+                : Optional.of(batch.scope().readable());
     }
 
     /// Whether [#next] returns without waiting for the daemon.

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Returns keys with their values, and then their changes, see [RumorClient#watch]. If the connection to a node is
@@ -43,7 +44,17 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private boolean sharesOutput;
 
-    private KeyWatch(
+    private Consumer<Connection> prepare = connection -> {};
+
+    /// The parts of the prefix that the client may get, as a node has last named them; empty for the whole prefix.
+    private List<String> readable = List.of();
+
+    private List<String> returnedReadable = List.of();
+
+    /// Whether the cursor comes from an older node, and so does not say that the client lacks some keys.
+    private boolean cursorLacksRights;
+
+    KeyWatch(
             String prefix,
             String cursor,
             List<Address> nodes,
@@ -108,11 +119,17 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         if (Arguments.required(name, "name").isEmpty()) {
             throw new IllegalArgumentException("a gate needs a name");
         }
-        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, ClientIdentity.UNNAMED, log);
-        watch.gate = name;
-        watch.sharesOutput = sharesOutput;
-        watch.reconnector.open();
-        return watch;
+        return new KeyWatch(prefix, "", nodes, connect, ClientIdentity.UNNAMED, log)
+                .connect(name, sharesOutput, connection -> {});
+    }
+
+    /// @param preparation gets each connection before the watch uses it
+    KeyWatch connect(String gateName, boolean isShared, Consumer<Connection> preparation) {
+        gate = Arguments.required(gateName, "gate");
+        sharesOutput = isShared;
+        prepare = preparation;
+        reconnector.open();
+        return this;
     }
 
     /// The application has applied all changes up to this cursor, see [#openGate].
@@ -145,8 +162,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     }
 
     private KeyReader start(Connection connection) {
+        prepare.accept(connection);
         // The next node may lack the changes after the cursor, and would then never replace them.
-        position = isPastCursor ? new CursorTracker("") : position;
+        position = isPastCursor || cursorLacksRights ? new CursorTracker("") : position;
         String cursor = position.cursor();
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
@@ -176,6 +194,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         needsReset = false;
         if (event instanceof KeyEvent.Live live) {
             position.update(live.cursor());
+            Optional<List<String>> named = reconnector.current().readable();
+            readable = named.orElse(readable);
+            cursorLacksRights = named.isEmpty() && !readable.isEmpty();
         }
         isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
         receivedAttributes = event instanceof KeyEvent.Changed changed
@@ -203,12 +224,20 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         KeyEvent next = received;
         received = null;
         returnedAttributes = receivedAttributes;
+        returnedReadable = readable;
         return next;
     }
 
     /// The attributes of the [KeyEvent.Changed] that [#next] has just returned. They show whether it is staged.
     public KeyAttributes attributes() {
         return returnedAttributes;
+    }
+
+    /// The parts of the prefix that the client may get, at the last [KeyEvent.Live] that [#next] has returned. Keys
+    /// outside of them can exist, also after a [KeyEvent.Reset]. A node before release 0.5 does not name these
+    /// parts.
+    public List<String> readablePrefixes() {
+        return returnedReadable.isEmpty() ? List.of(prefix) : returnedReadable;
     }
 
     /// Whether [#next] returns without waiting.

@@ -20,9 +20,17 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
     private List<ServiceInstance> newest = List.of();
     private @Nullable List<ServiceInstance> delivered;
 
-    private ServiceWatch(String service, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+    private ServiceWatch(
+            String service,
+            List<Address> nodes,
+            ConnectOptions connect,
+            Consumer<String> log,
+            Consumer<Connection> prepare) {
         this.service = Arguments.required(service, "service");
-        this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, this::start);
+        this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, connection -> {
+            prepare.accept(connection);
+            return start(connection);
+        });
     }
 
     /// Connects to the first node that can be reached.
@@ -32,7 +40,17 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
     /// @param log called with a message when a connection is lost, and when the watch continues
     /// @throws RumorException if no node answers, or if the client may not discover the service
     public static ServiceWatch open(String service, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        ServiceWatch watch = new ServiceWatch(service, nodes, connect, log);
+        return open(service, nodes, connect, log, connection -> {});
+    }
+
+    /// @param prepare gets each connection before the watch uses it
+    static ServiceWatch open(
+            String service,
+            List<Address> nodes,
+            ConnectOptions connect,
+            Consumer<String> log,
+            Consumer<Connection> prepare) {
+        ServiceWatch watch = new ServiceWatch(service, nodes, connect, log, prepare);
         watch.reconnector.open();
         return watch;
     }

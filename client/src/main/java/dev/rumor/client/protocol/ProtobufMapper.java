@@ -239,7 +239,9 @@ public final class ProtobufMapper {
     }
 
     public static WatchReply toProtobuf(KeyBatch batch) {
-        WatchReply.Builder reply = WatchReply.newBuilder().setEnd(batch.isLast());
+        WatchReply.Builder reply = WatchReply.newBuilder()
+                .setEnd(batch.isLast())
+                .addAllReadable(batch.scope().readable());
         for (KeyEvent event : batch.events()) {
             if (event instanceof KeyEvent.Changed changed) {
                 reply.addEventsBuilder()
@@ -250,7 +252,8 @@ public final class ProtobufMapper {
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {
-                reply.setReset(true);
+                reply.setReset(!batch.scope().hasGrown())
+                        .setNewRights(batch.scope().hasGrown());
             } else if (event instanceof KeyEvent.Live live) {
                 reply.setCursor(live.cursor());
             }
@@ -261,7 +264,7 @@ public final class ProtobufMapper {
     public static KeyBatch fromProtobuf(WatchReply reply) {
         List<KeyEvent> events = new ArrayList<>();
         Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
-        if (reply.getReset()) {
+        if (reply.getReset() || reply.getNewRights()) {
             events.add(new KeyEvent.Reset());
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
@@ -282,7 +285,8 @@ public final class ProtobufMapper {
         if (!reply.getCursor().isEmpty()) {
             events.add(new KeyEvent.Live(reply.getCursor()));
         }
-        return new KeyBatch(events, reply.getEnd(), attributes);
+        KeyBatch.Scope scope = new KeyBatch.Scope(List.copyOf(reply.getReadableList()), reply.getNewRights());
+        return new KeyBatch(events, reply.getEnd(), attributes, scope);
     }
 
     // --- Members

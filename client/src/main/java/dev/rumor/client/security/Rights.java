@@ -139,6 +139,21 @@ public record Rights(String name, List<Rule> rules) {
         return prefixDenial(Action.GET, prefix);
     }
 
+    /// The parts of a prefix that the client may get. They are sorted, and do not overlap.
+    public List<String> readable(String prefix) {
+        if (allows(Action.GET, prefix)) {
+            return List.of(prefix);
+        }
+        List<String> parts = new ArrayList<>();
+        for (String text : rules.stream().map(Rule::text).sorted().toList()) {
+            boolean isNew = parts.isEmpty() || !text.startsWith(parts.get(parts.size() - 1));
+            if (isNew && text.startsWith(prefix) && allows(Action.GET, text)) {
+                parts.add(text);
+            }
+        }
+        return parts;
+    }
+
     /// @param service empty for a list of all services, which needs the right for at least one
     public Optional<String> discoverDenial(String service) {
         return service.isEmpty() ? prefixDenial(Action.DISCOVER, "") : denial(Action.DISCOVER, service);
@@ -174,7 +189,10 @@ public record Rights(String name, List<Rule> rules) {
         return allows(Action.GET, "")
                 ? batch
                 : new KeyBatch(
-                        batch.events().stream().filter(this::maySee).toList(), batch.isLast(), batch.attributes());
+                        batch.events().stream().filter(this::maySee).toList(),
+                        batch.isLast(),
+                        batch.attributes(),
+                        batch.scope());
     }
 
     private boolean maySee(KeyEvent event) {

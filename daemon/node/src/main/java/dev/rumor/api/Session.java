@@ -141,6 +141,11 @@ public interface Session {
     /// @param sharesOutput whether each client that may get the whole prefix sees the output, and not only admins
     CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput);
 
+    /// Makes a watcher known to the doctor. Empty if the client may watch neither keys nor services.
+    ///
+    /// @param repeats whether the watcher repeats its report, so that its silence is a problem
+    Optional<WatcherState> openWatcherState(String name, boolean repeats);
+
     // --- rollouts
 
     Rollouts rollouts();

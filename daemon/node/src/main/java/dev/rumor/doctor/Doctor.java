@@ -1,17 +1,18 @@
 package dev.rumor.doctor;
 
+import dev.rumor.api.FileProblem;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
+import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.DoctorCodec;
-import dev.rumor.wire.DoctorCodec.Overdue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -19,9 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /// Examines the cluster for the clients of this node, and answers the queries of other members.
 public final class Doctor {
@@ -36,6 +40,9 @@ public final class Doctor {
     private final Host host;
     private final OwnFindings own;
     private final HostFiles files;
+    private final FileChecks fileChecks;
+    private final WatcherStates watchers;
+    private final AtomicLong countedInterval = new AtomicLong(Long.MIN_VALUE);
     private final OverdueRecords overdue = new OverdueRecords();
 
     /// The waiting clients, and whether each is an admin.
@@ -45,11 +52,40 @@ public final class Doctor {
     private @Nullable DoctorReport last;
     private long lastNanos;
 
-    public Doctor(Host host, KeyValues keys, Optional<NodeSecurity> security, Optional<Path> dataDir) {
+    public Doctor(Host host, KeyValues keys, Optional<NodeSecurity> security, Optional<Path> dataDir, Logger log) {
         this.host = host;
         this.own = new OwnFindings(host.name(), keys, security);
-        this.files = new HostFiles(host.name(), dataDir, security.map(NodeSecurity::secretFile));
+        this.watchers = new WatcherStates(host.name(), System::nanoTime);
+        this.fileChecks = new FileChecks(host.name(), log);
+        this.files = new HostFiles(host.name(), dataDir, security.map(NodeSecurity::secretFile), fileChecks::run);
         host.queries().serve(Question.Topic.FINDINGS, this::answer);
+    }
+
+    /// Any thread can call this method.
+    public WatcherStates watchers() {
+        return watchers;
+    }
+
+    /// Any thread can call this method.
+    public int failingWatchers() {
+        return watchers.findings().size();
+    }
+
+    /// Any thread can call this method.
+    ///
+    /// @param check runs for each report, on a thread that may wait for the disk
+    public void addFileCheck(Supplier<List<FileProblem>> check) {
+        fileChecks.add(check);
+    }
+
+    /// Returns the result of the last check, or NaN, and starts the next check. So a node that nobody asks does no
+    /// work. Any thread can call this method.
+    public double invalidFiles() {
+        long interval = PeriodicChecks.lastNanoTime();
+        if (countedInterval.getAndSet(interval) != interval) {
+            files.inspect();
+        }
+        return fileChecks.count();
     }
 
     /// Call this method every few seconds. Returns the state that it has used.
@@ -78,10 +114,7 @@ public final class Doctor {
 
     private void deliver(DoctorReport report) {
         DoctorReport limited = new DoctorReport(
-                report.findings().stream()
-                        .map(HostFiles::withoutPath)
-                        .distinct()
-                        .toList(),
+                report.findings().stream().map(FindingDetails::hide).distinct().toList(),
                 report.members(),
                 report.answered());
         takeClients().forEach((client, isAdmin) -> client.succeeded(isAdmin ? report : limited));
@@ -99,9 +132,13 @@ public final class Doctor {
                         .thenAccept(found -> host.loop().execute(() -> reply.accept(answerWith(asked, found)))));
     }
 
-    private byte[] answerWith(List<Overdue> asked, List<Finding> ofFiles) {
+    private byte[] answerWith(DoctorCodec.Asked asked, List<Finding> ofFiles) {
         NodeState state = host.state().get();
-        List<Finding> findings = own.find(state, asked, ofFiles);
+        List<Finding> ofHost = Stream.concat(ofFiles.stream(), FindingDetails.limit(watchers.findings()).stream())
+                .map(each -> asked.hidesDetails() ? each : FindingDetails.hideNewKinds(each))
+                .distinct()
+                .toList();
+        List<Finding> findings = own.find(state, asked.overdue(), ofHost);
         long wallMillis = Math.max(0, System.currentTimeMillis());
         return DoctorCodec.encodeAnswer(
                 new DoctorCodec.Findings(wallMillis, overdue.of(host.queries().self()), findings));

@@ -19,29 +19,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Inspects the free space and the modes of the secret files. A hanging file system blocks one thread of this class,
+/// Inspects the free space and the files of this node. A hanging file system blocks one thread of this class,
 /// but no answer.
 final class HostFiles {
 
-    private static final String SECRET_FILE = "secret_file";
+    static final String SECRET_FILE = "secret_file";
     private static final long LOW_BYTES = 1L << 30;
 
     private final String name;
     private final Optional<Path> dataDir;
     private final Optional<Path> secret;
+    private final Supplier<List<Finding>> contents;
     private CompletableFuture<List<Finding>> inspection = CompletableFuture.completedFuture(List.of());
     private CompletableFuture<List<Finding>> result = inspection;
 
-    HostFiles(String name, Optional<Path> dataDir, Optional<Path> secret) {
+    HostFiles(String name, Optional<Path> dataDir, Optional<Path> secret, Supplier<List<Finding>> contents) {
+        this.contents = contents;
         this.name = name;
         this.dataDir = dataDir;
         this.secret = secret;
     }
 
     /// Completes within a second, on any thread.
-    CompletableFuture<List<Finding>> inspect() {
+    synchronized CompletableFuture<List<Finding>> inspect() {
         if (inspection.isDone()) {
             // A virtual thread would block its carrier.
             inspection = CompletableFuture.supplyAsync(
@@ -53,7 +56,7 @@ final class HostFiles {
                             UNKNOWN,
                             "unknown",
                             name,
-                            "its free space and its secret files could not be checked within 1 s",
+                            "its free space and its files could not be checked within 1 s",
                             "check the disks of this host")));
         }
         return result;
@@ -78,6 +81,7 @@ final class HostFiles {
                         .forEach(each -> checkMode(each.toPath()).ifPresent(findings::add));
             }
         });
+        findings.addAll(FindingDetails.limit(contents.get()));
         return findings.stream().distinct().toList();
     }
 
@@ -117,17 +121,5 @@ final class HostFiles {
         } catch (UnsupportedOperationException hasNoModes) {
             return Optional.empty();
         }
-    }
-
-    /// The path would show a client with few rights where it can get more.
-    static Finding withoutPath(Finding finding) {
-        return finding.kind().equals(SECRET_FILE)
-                ? new Finding(
-                        finding.severity(),
-                        SECRET_FILE,
-                        finding.member(),
-                        "a secret file needs attention",
-                        "run 'rumor doctor' with the right 'admin' for the details")
-                : finding;
     }
 }

@@ -30,7 +30,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
     private static final int CRITICAL_PERCENT = 98;
 
     /// Returns the findings about this node first, because an answer has a limited size.
-    List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofFiles) {
+    List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofHost) {
         if (keys.refusal().isPresent()) {
             return critical("duplicate", keys.refusal().get()).stream().toList();
         }
@@ -53,7 +53,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
         Stream.of(disk, recordLog(state), undecodable(), security.flatMap(this::certificate))
                 .flatMap(Optional::stream)
                 .forEach(findings::add);
-        ofFiles.stream()
+        ofHost.stream()
                 .filter(each -> disk.isEmpty() || !each.kind().equals("disk"))
                 .forEach(findings::add);
         for (Origin each : state.connectivity().map(Connectivity::flapping).orElse(List.of())) {

@@ -10,6 +10,7 @@ import dev.rumor.wire.Request;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
@@ -34,6 +35,9 @@ public interface NodeObserver extends DurableStore.StoreObserver {
 
     /// Like [#catalogOpened].
     default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}
+
+    /// Precedes [#started]. Any thread can ask for the numbers, which are NaN while they are unknown.
+    default void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {}
 
     /// The addresses of front ends, which may trust connections from this host. The node asks before it runs any
     /// health check, and forbids checks to connect to them.

@@ -9,6 +9,7 @@ import dev.rumor.wire.Request;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -33,6 +34,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
         first.rolloutsOpened(counts);
         second.rolloutsOpened(counts);
+    }
+
+    @Override
+    public void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {
+        first.doctorOpened(failingWatchers, invalidFiles);
+        second.doctorOpened(failingWatchers, invalidFiles);
     }
 
     @Override

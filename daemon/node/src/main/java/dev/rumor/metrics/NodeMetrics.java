@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -48,6 +49,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final FrameMetrics frames = new FrameMetrics(meters);
     private final ServiceMetrics services = new ServiceMetrics(meters);
     private final RolloutMetrics rollouts = new RolloutMetrics(meters);
+    private final DoctorMetrics doctor = new DoctorMetrics(meters);
     private final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
@@ -104,6 +106,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     @Override
     public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
         rollouts.setSource(counts);
+    }
+
+    @Override
+    public void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {
+        doctor.setSources(failingWatchers, invalidFiles);
     }
 
     @Override

@@ -97,10 +97,6 @@ public final class Config {
 
     /// Only for a node that [is secured][#isSecured].
     NodeSecurity.Options security() {
-        NodeSecurity.Mode mode = find(NodeSettings.SECRET_FILE).isPresent()
-                ? new NodeSecurity.Secret(get(NodeSettings.SECRET_FILE))
-                : new NodeSecurity.Authority(
-                        get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
         Address listen = get(NodeSettings.LISTEN);
         InetSocketAddress resolved = new InetSocketAddress(listen.host(), listen.port());
         List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1", name));
@@ -109,6 +105,15 @@ public final class Config {
             List<Address> seeds = isSet(NodeSettings.ADVERTISE) ? List.of() : get(NodeSettings.SEEDS);
             HostAddresses.advertised(listen, resolved, seeds).forEach(each -> hosts.add(each.host()));
         }
+        return security(hosts);
+    }
+
+    /// Resolves no host name.
+    NodeSecurity.Options security(List<String> hosts) {
+        NodeSecurity.Mode mode = find(NodeSettings.SECRET_FILE).isPresent()
+                ? new NodeSecurity.Secret(get(NodeSettings.SECRET_FILE))
+                : new NodeSecurity.Authority(
+                        get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
         return new NodeSecurity.Options(
                 name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
     }

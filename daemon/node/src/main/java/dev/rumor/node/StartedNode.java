@@ -74,6 +74,8 @@ final class StartedNode {
         warnIfHeapIsSmall();
         observer.catalogOpened(session.services()::current);
         observer.rolloutsOpened(host.api()::rolloutCounts);
+        host.addFileCheck(() -> NodeFiles.checkRunning(config));
+        observer.doctorOpened(host::failingWatchers, host::invalidFiles);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
@@ -106,7 +108,8 @@ final class StartedNode {
         StoreOptions options =
                 StoreOptions.of(directory, () -> close(directory), config.get(NodeSettings.RETAIN_BYTES));
         try {
-            Config named = config.with(NodeSettings.NAME, nodeName(directory, config));
+            Config named =
+                    config.with(NodeSettings.NAME, NodeFiles.nodeName(directory.path(), directory.name(), config));
             if (!config.isSecured()) {
                 // Otherwise, commands on this host would first try to connect with TLS.
                 Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
@@ -133,14 +136,6 @@ final class StartedNode {
             LoggerFactory.getLogger("rumor." + directory.name())
                     .warn("{}; before a downgrade, run 'rumor data downgrade'", failed.getMessage());
         }
-    }
-
-    private static String nodeName(DataDirectory directory, Config config) throws IOException {
-        if (config.find(NodeSettings.NAME).isPresent() && !config.name().equals(directory.name())) {
-            throw new IOException("the data directory " + directory.path() + " belongs to node '" + directory.name()
-                    + "', not to '" + config.name() + "': omit the name, or use another directory");
-        }
-        return directory.name();
     }
 
     private static TcpHost startHost(

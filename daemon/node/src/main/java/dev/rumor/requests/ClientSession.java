@@ -11,6 +11,7 @@ import dev.rumor.api.Schemas;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
+import dev.rumor.api.WatcherState;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
@@ -28,6 +29,7 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.records.LogReader;
@@ -220,6 +222,14 @@ sealed class ClientSession implements Session permits ApplicationSession {
             var watcher = new CommandGates.Watcher(keys.clientName(), prefix, program, sharesOutput);
             answer.succeeded(parts.rollouts().commands().open(watcher, keys.client()::rights));
         });
+    }
+
+    @Override
+    public Optional<WatcherState> openWatcherState(String name, boolean repeats) {
+        Rights rights = keys.client().rights();
+        return rights.watchDenial("").isEmpty() || rights.discoverDenial("").isEmpty()
+                ? Optional.of(parts.node().doctor().watchers().open(name, repeats))
+                : Optional.empty();
     }
 
     @Override

@@ -30,6 +30,7 @@ import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Change;
 import dev.rumor.usage.ReadNotes;
+import dev.rumor.wire.CursorCodec;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -275,22 +276,20 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
 
     /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
     void watch(String prefix, String cursor, boolean follows, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
-        Checks.allow(client.rights().watchDenial(prefix));
-        Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
+        Rights rights = client.rights();
+        Checks.allow(rights.watchDenial(prefix));
+        boolean isRestored = !cursor.isEmpty() && isFromBeforeRestore(cursor);
+        Map<Origin, Long> position = cursor.isEmpty() || isRestored ? Map.of() : cursor(cursor);
         KeyWatcher watcher =
                 keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, mode.isStable());
         if (usesSuffixes) {
             watcher.useSuffixes();
         }
+        if (isRestored) {
+            watcher.startWithReset();
+        }
         Answer<Boolean> readable = new Answer<>(parts.node());
-        Batches<KeyBatch> batches = new ClientStream<>(
-                receiver ->
-                        watcher.next(batch -> receiver.accept(client.rights().filter(batch))),
-                () -> client.rights().watchDenial(prefix),
-                () -> {
-                    readable.cancel(false);
-                    watcher.close();
-                });
+        Batches<KeyBatch> batches = new PermittedKeys(watcher, prefix, rights, client, () -> readable.cancel(false));
         Batches<KeyBatch> stream =
                 notes().watched(new ReadNotes.Watch(prefix, !cursor.isEmpty(), follows), watcher::sentStaged, batches);
         if (keys().isReadable(position)) {
@@ -301,8 +300,10 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         }
         readable.runOnLoop(() -> awaitStart(position, readable));
         readable.whenComplete((done, failure) -> {
-            // After the time limit for the cursor, the watcher gets a reset and the values that the node has.
-            if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
+            if (isRestored && !isFromBeforeRestore(cursor)) {
+                watcher.close(); // the client gets the error when it reconnects
+            } else if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
+                // After the time limit for the cursor, the watcher gets a reset and the values that the node has.
                 watcher.start(() -> {});
             } else {
                 watcher.close();
@@ -310,6 +311,17 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
             }
         });
         ClientStream.pass(stream, answer);
+    }
+
+    /// Whether the cursor names another cluster, from whose backup this one may come. Only a ready node can rule that
+    /// out.
+    private boolean isFromBeforeRestore(String cursor) {
+        CursorCodec codec = CursorCodec.of(cursor);
+        if (codec.cluster().equals(parts.subscriptions().cursorCodec().cluster())) {
+            return false;
+        }
+        Map<Origin, Long> position = Checks.parse(() -> codec.decode(cursor));
+        return !keys().isReadable(Map.of()) || !keys().watchers().snapshot().isUnrelatedTo(position);
     }
 
     private void awaitStart(Map<Origin, Long> position, Answer<Boolean> started) {

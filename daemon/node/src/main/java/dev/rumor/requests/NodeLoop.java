@@ -30,7 +30,7 @@ public interface NodeLoop {
     /// Call this method on the event loop. Throws a `NodeException` if no member has this name.
     MemberDiagnosis diagnoseNow(String member);
 
-    /// Use the result on the event loop.
+    /// Use the result on the event loop, unless a method says otherwise.
     Doctor doctor();
 
     /// Any thread can call this method.

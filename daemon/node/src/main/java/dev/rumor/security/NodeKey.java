@@ -11,7 +11,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 /// certificates are replaced. All methods can be called from any thread.
 public final class NodeKey {
 
-    private static final String FILE = "identity.key";
+    static final String FILE = "identity.key";
 
     private final byte[] seed;
     private final byte[] publicKey = new byte[Ed25519.PUBLIC_KEY_SIZE];
@@ -36,6 +36,10 @@ public final class NodeKey {
             PrivateFiles.write(file, key.encode() + "\n");
             return key;
         }
+        return read(file);
+    }
+
+    static NodeKey read(Path file) throws IOException {
         String text = CredentialFiles.read(file, "key").strip();
         String damaged = "the key file " + file
                 + " is damaged: restore it, or evict this node and start it with an empty data directory";

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
@@ -38,17 +39,28 @@ final class SelfSigned {
 
     private static final Date END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
+    private static final String KEY_FILE = "https.key";
+
     /// Reads the certificate for HTTPS from the data directory, or creates it.
     static CertifiedKey open(Path directory, List<String> hosts) throws IOException {
-        Path certificate = directory.resolve(NodeSecurity.HTTPS_CERTIFICATE_FILE);
-        Path key = directory.resolve("https.key");
-        if (Files.exists(certificate)) {
-            return CertifiedKey.read(certificate, key);
+        Optional<CertifiedKey> saved = read(directory);
+        if (saved.isPresent()) {
+            return saved.get();
         }
         CertifiedKey created = generate(hosts);
-        PrivateFiles.write(key, pem("PRIVATE KEY", created.key().getEncoded()));
-        PrivateFiles.write(certificate, pem("CERTIFICATE", Certificates.encode(created.chain())));
+        PrivateFiles.write(
+                directory.resolve(KEY_FILE), pem("PRIVATE KEY", created.key().getEncoded()));
+        PrivateFiles.write(
+                directory.resolve(NodeSecurity.HTTPS_CERTIFICATE_FILE),
+                pem("CERTIFICATE", Certificates.encode(created.chain())));
         return created;
+    }
+
+    static Optional<CertifiedKey> read(Path directory) throws IOException {
+        Path certificate = directory.resolve(NodeSecurity.HTTPS_CERTIFICATE_FILE);
+        return Files.exists(certificate)
+                ? Optional.of(CertifiedKey.read(certificate, directory.resolve(KEY_FILE)))
+                : Optional.empty();
     }
 
     static String pem(String type, byte[] bytes) {

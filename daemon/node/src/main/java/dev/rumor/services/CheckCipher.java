@@ -1,5 +1,6 @@
 package dev.rumor.services;
 
+import dev.rumor.api.FileProblem;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.CredentialFiles;
@@ -11,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.crypto.Cipher;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Encrypts the definitions of checks, which can contain passwords. A registration can then be a single entry of the
 /// replicated map, although only its own member may read these definitions.
-final class CheckCipher {
+public final class CheckCipher {
 
     private static final String FILE = "checks.key";
     private static final int KEY_BYTES = 32;
@@ -50,6 +52,11 @@ final class CheckCipher {
             key = HexFormat.of().parseHex(text);
             isSaved = true;
         }
+    }
+
+    public static List<FileProblem> checkFile(Path directory) {
+        return FileProblem.find(
+                "the key file " + directory.resolve(FILE), () -> new CheckCipher(Optional.of(directory)));
     }
 
     synchronized byte[] encrypt(byte[] plain) {

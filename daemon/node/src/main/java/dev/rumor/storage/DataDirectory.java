@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -18,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +42,7 @@ public final class DataDirectory implements AutoCloseable {
     static final String NODE_FILE = "node";
     private static final String TEMPORARY_NODE_FILE = "node.new";
     private static final String LOCK_FILE = "lock";
+    private static final String LINKED_LOCK = "has a '" + LOCK_FILE + "' that is a symbolic link: remove it";
 
     /// A directory that contains only these files counts as empty. A new file system contains `lost+found`.
     private static final Set<String> IGNORED_FILES = Set.of(LOCK_FILE, TEMPORARY_NODE_FILE, "lost+found");
@@ -81,6 +84,30 @@ public final class DataDirectory implements AutoCloseable {
                 OPEN_DIRECTORIES.remove(realPath);
                 throw e;
             }
+        } catch (IOException e) {
+            throw new IOException("the data directory " + path + " " + problem(e), e);
+        }
+    }
+
+    /// Finds the errors of [#open], but neither locks nor changes the directory.
+    ///
+    /// @return the name of its node; empty for a new directory
+    public static Optional<String> check(Path path) throws IOException {
+        try {
+            Path existing = path.toAbsolutePath().resolve(LOCK_FILE);
+            if (Files.isSymbolicLink(existing)) {
+                throw new UnusableDirectoryException(LINKED_LOCK);
+            }
+            while (Files.notExists(existing)) {
+                existing = existing.getParent();
+            }
+            existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
+            if (exists(path)) {
+                return Optional.of(readNodeFile(path.resolve(NODE_FILE)));
+            } else if (Files.exists(path)) {
+                requireEmpty(path);
+            }
+            return Optional.empty();
         } catch (IOException e) {
             throw new IOException("the data directory " + path + " " + problem(e), e);
         }
@@ -139,7 +166,7 @@ public final class DataDirectory implements AutoCloseable {
     private static DataDirectory openLocked(Path path, String name) throws IOException {
         Path file = path.resolve(LOCK_FILE);
         if (Files.isSymbolicLink(file)) {
-            throw new UnusableDirectoryException("has a '" + LOCK_FILE + "' that is a symbolic link: remove it");
+            throw new UnusableDirectoryException(LINKED_LOCK);
         }
         FileChannel lock = FileChannel.open(
                 file,
@@ -169,8 +196,13 @@ public final class DataDirectory implements AutoCloseable {
     private static String readOrCreateNodeFile(Path path, String name) throws IOException {
         Path file = path.resolve(NODE_FILE);
         if (!Files.exists(file)) {
-            createNodeFile(path, name);
+            requireEmpty(path);
+            writeNodeFile(path, name);
         }
+        return readNodeFile(file);
+    }
+
+    private static String readNodeFile(Path file) throws IOException {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(Files.readString(file)));
@@ -190,7 +222,7 @@ public final class DataDirectory implements AutoCloseable {
         return nodeName;
     }
 
-    private static void createNodeFile(Path path, String name) throws IOException {
+    private static void requireEmpty(Path path) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
                 String fileName = entry.getFileName().toString();
@@ -200,7 +232,6 @@ public final class DataDirectory implements AutoCloseable {
                 }
             }
         }
-        writeNodeFile(path, name);
     }
 
     static void writeNodeFile(Path path, String name) throws IOException {

@@ -177,7 +177,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         Optional<Rights> current = transport.rights(channel);
         current.ifPresent(found -> rights = found);
         if ((current.isEmpty() || stream != null && !stream.isPermitted()) && beginClosing()) {
-            transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' were revoked");
+            transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' have changed");
         }
     }
 
@@ -240,6 +240,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 answer(id, rollout, reply -> reply);
             }
             case Request.Gate report -> rollouts.report(report);
+            case Request.Watcher report -> rollouts.report(report);
             case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
             case Request.Doctor _ -> answerLarge(id, session.doctor(), result -> new Reply.Doctor(id, result));
             case Request.Diagnosis diagnosis ->
@@ -639,8 +640,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// While the connection is closing, incoming data is read and ignored, see [Channels#closeWithMessage].
     private boolean canRead() {
         long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
-        // A gate sends its reports during its watch.
-        boolean isReading = reads.size() > (rollouts.hasGate() ? 1 : 0);
+        // A watcher sends its reports during its watch.
+        boolean isReading = reads.size() > (rollouts.expectsReports() ? 1 : 0);
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
         boolean waitsForNode = unanswered.contains(largeQuery)
                 || unanswered.contains(rollout)

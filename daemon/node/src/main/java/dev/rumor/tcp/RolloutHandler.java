@@ -4,6 +4,7 @@ import dev.rumor.api.Batches;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
+import dev.rumor.api.WatcherState;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployResult;
@@ -18,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/// Translates the requests of one client about rollouts. It belongs to the event loop of the connection.
+/// Translates the requests of one client about rollouts, and the reports of its watcher.
+/// It belongs to the event loop of the connection.
 @NullMarked
 final class RolloutHandler {
 
@@ -26,6 +28,11 @@ final class RolloutHandler {
 
     /// The gate of the current watch.
     private Optional<WatcherGate> gate = Optional.empty();
+
+    private Optional<WatcherState> state = Optional.empty();
+
+    /// Whether the client reports its state. Otherwise, the results of its gate are its state.
+    private boolean reportsState;
 
     RolloutHandler(Session session) {
         this.session = session;
@@ -70,6 +77,7 @@ final class RolloutHandler {
                 return CompletableFuture.failedFuture(opened.exceptionNow());
             }
             gate = Optional.of(opened.resultNow());
+            state = state.or(() -> session.openWatcherState(watch.prefix() + "* (" + watch.gate() + ")", false));
         }
         Session reading = watch.acceptsSuffixes() ? reader.withCursorSuffixes() : reader;
         return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
@@ -80,18 +88,32 @@ final class RolloutHandler {
         return gate.map(open -> open.follow(batches)).orElse(batches);
     }
 
-    boolean hasGate() {
-        return gate.isPresent();
+    boolean expectsReports() {
+        return gate.isPresent() || reportsState;
+    }
+
+    void report(Request.Watcher report) {
+        reportsState = true;
+        state = state.or(() -> session.openWatcherState(report.name(), true));
+        state.ifPresent(open -> open.report(report.problem()));
     }
 
     /// A report can arrive after its watch has ended, and then has no effect.
     void report(Request.Gate report) {
+        if (!reportsState) {
+            state.ifPresent(open -> open.report(report.failure()
+                    .map(reason -> "its last change has failed: " + reason)
+                    .orElse("")));
+        }
         String cursor = report.cursor();
         gate.ifPresent(open -> report.failure()
                 .ifPresentOrElse(reason -> open.failed(cursor, reason, report.output()), () -> open.succeeded(cursor)));
     }
 
     void endRead() {
+        state.ifPresent(WatcherState::close);
+        state = Optional.empty();
+        reportsState = false;
         gate.ifPresent(WatcherGate::close);
         gate = Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.api.FileProblem;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.MemberDiagnosis;
@@ -284,7 +285,7 @@ public final class TcpHost implements NodeLoop {
 
     private Doctor newDoctor(Optional<Path> dataDir) {
         Doctor.Host parts = new Doctor.Host(options.name(), () -> stateNow().with(node.connectivity()), queries, loop);
-        return new Doctor(parts, keys, security(), dataDir);
+        return new Doctor(parts, keys, security(), dataDir, log);
     }
 
     private void acceptPeer(Channel channel) {
@@ -387,6 +388,20 @@ public final class TcpHost implements NodeLoop {
     /// The addresses at which other nodes look for this one.
     public List<String> advertised() {
         return node.settings().addresses();
+    }
+
+    /// See [Doctor#addFileCheck].
+    public void addFileCheck(Supplier<List<FileProblem>> check) {
+        doctor.addFileCheck(check);
+    }
+
+    public int failingWatchers() {
+        return doctor.failingWatchers();
+    }
+
+    /// See [Doctor#invalidFiles].
+    public double invalidFiles() {
+        return doctor.invalidFiles();
     }
 
     /// Empty if the node does not use security.

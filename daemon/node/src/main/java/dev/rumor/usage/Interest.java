@@ -1,30 +1,13 @@
 package dev.rumor.usage;
 
 import dev.rumor.client.security.Rights;
-import java.util.ArrayList;
 import java.util.List;
 
 /// A key or a prefix that one client reads. A prefix sorts directly before everything that it covers.
 record Interest(String client, String key, boolean isPrefix) implements Comparable<Interest> {
 
-    /// The parts of a prefix that a client may get. They do not overlap.
-    static List<String> readable(String prefix, Rights rights) {
-        if (rights.allows(Rights.Action.GET, prefix)) {
-            return List.of(prefix);
-        }
-        List<String> parts = new ArrayList<>();
-        for (String text :
-                rights.rules().stream().map(Rights.Rule::text).sorted().toList()) {
-            boolean isNew = parts.isEmpty() || !text.startsWith(parts.getLast());
-            if (isNew && text.startsWith(prefix) && rights.allows(Rights.Action.GET, text)) {
-                parts.add(text);
-            }
-        }
-        return parts;
-    }
-
     static List<Interest> ofPrefix(String client, String prefix, Rights rights) {
-        return readable(prefix, rights).stream()
+        return rights.readable(prefix).stream()
                 .map(part -> new Interest(client, part, true))
                 .toList();
     }

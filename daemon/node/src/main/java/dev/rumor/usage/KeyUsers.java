@@ -97,7 +97,7 @@ public final class KeyUsers {
     public CompletableFuture<KeyUsage> usage(String key, boolean isPrefix, Rights rights) {
         int members = Math.max(1, queries.members().size());
         int maxBytes = Math.min(MAX_TOTAL_BYTES / members, Message.QueryAnswer.MAX_BYTES);
-        List<String> readable = Interest.readable("", rights).stream()
+        List<String> readable = rights.readable("").stream()
                 .filter(each -> each.startsWith(key) || key.startsWith(each))
                 .toList();
         ClientsQuestion question = new ClientsQuestion(key, isPrefix, readable, rights.isAdmin(), maxBytes);

@@ -111,6 +111,9 @@ public final class ClientCodec {
             case WATCH -> RolloutRequestCodec.decode(id, request.getWatch());
             case ROLLOUT -> RolloutRequestCodec.decode(id, request.getRollout());
             case DEPLOYMENT -> RolloutRequestCodec.decode(id, request.getDeployment());
+            case WATCHER ->
+                new Request.Watcher(
+                        id, request.getWatcher().getName(), request.getWatcher().getProblem());
             case GATE -> RolloutRequestCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
@@ -120,7 +123,7 @@ public final class ClientCodec {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, deployment, usage, schema, diagnosis, doctor and backup",
+                                + " catalog, deployment, usage, schema, diagnosis, doctor, watcher and backup",
                         0));
         };
     }

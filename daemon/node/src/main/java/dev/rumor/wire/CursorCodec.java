@@ -52,6 +52,11 @@ public final class CursorCodec {
         this.cluster = cluster;
     }
 
+    /// The codec of the cluster that this cursor names.
+    public static CursorCodec of(String cursor) {
+        return new CursorCodec(cursor.substring(0, Math.max(0, cursor.indexOf('/'))));
+    }
+
     public String cluster() {
         return cluster;
     }

@@ -33,10 +33,13 @@ public final class DoctorCodec {
     /// @param overdue the number of the last [Overdue] record in the member's own log, or 0
     public record Findings(long wallMillis, long overdue, List<Finding> findings) {}
 
+    /// See `DoctorQuery` in questions.proto.
+    public record Asked(List<Overdue> overdue, boolean hidesDetails) {}
+
     private DoctorCodec() {}
 
     public static byte[] encodeQuestion(List<Overdue> overdue) {
-        DoctorQuery.Builder encoded = DoctorQuery.newBuilder();
+        DoctorQuery.Builder encoded = DoctorQuery.newBuilder().setHidesDetails(true);
         for (Overdue each : overdue) {
             encoded.addOverdueBuilder()
                     .setOriginName(each.origin().name())
@@ -65,14 +68,15 @@ public final class DoctorCodec {
         return MalformedException.printable(text, MAX_CHARACTERS - 1);
     }
 
-    public static Optional<List<Overdue>> decodeQuestion(byte[] content) {
+    public static Optional<Asked> decodeQuestion(byte[] content) {
         try {
             DoctorQuery query = ProtobufCodec.parse(
                     ByteBuffer.wrap(content), DoctorQuery.parser(), LIMITS, DoctorQuery.getDescriptor());
-            return Optional.of(decodeAll(
+            List<Overdue> overdue = decodeAll(
                     query.getOverdueList(),
                     each -> new Overdue(
-                            new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo()))));
+                            new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo())));
+            return Optional.of(new Asked(overdue, query.getHidesDetails()));
         } catch (MalformedException | IllegalArgumentException invalid) {
             return Optional.empty();
         }

@@ -113,6 +113,9 @@ public sealed interface Request {
     /// The result of the gate of this connection. It has no reply.
     record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
 
+    /// The state of the program that applies the watch of this connection. It has no reply.
+    record Watcher(long id, String name, String problem) implements Request {}
+
     /// Return one page of earlier values.
     record History(long id, HistoryQuery query) implements Request {}
 

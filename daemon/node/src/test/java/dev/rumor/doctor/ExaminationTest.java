@@ -65,8 +65,9 @@ class ExaminationTest {
         }
 
         assertThat(queries)
-                .extracting(query ->
-                        DoctorCodec.decodeQuestion(query.content().bytes()).orElseThrow())
+                .extracting(query -> DoctorCodec.decodeQuestion(query.content().bytes())
+                        .orElseThrow()
+                        .overdue())
                 .containsExactly(List.of(), List.of(new Overdue(origin("b"), 7)));
         assertThat(reports).hasSize(1);
     }

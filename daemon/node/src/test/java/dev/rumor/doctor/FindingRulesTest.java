@@ -108,7 +108,7 @@ class FindingRulesTest {
 
     @Test
     void littleSpaceDependsOnTheSizeOfTheDisk() {
-        HostFiles files = new HostFiles("a", Optional.empty(), Optional.empty());
+        HostFiles files = new HostFiles("a", Optional.empty(), Optional.empty(), List::of);
 
         assertThat(files.checkSpace(500L << 20, 20L << 30)).isPresent();
         assertThat(files.checkSpace(500L << 20, 1L << 30)).isEmpty();

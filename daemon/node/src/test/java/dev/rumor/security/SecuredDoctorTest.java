@@ -49,6 +49,10 @@ class SecuredDoctorTest extends SecuredNodes {
         reload(n2);
 
         awaitFinding(n1::doctor, "certificate", "its certificate or that of its authority expires at " + end);
+
+        authority.issue(file("n2.pem"), "default/node/other");
+        await().untilAsserted(() ->
+                assertThat(n1.doctor().findings()).extracting(Finding::kind).containsExactly("certificate", "file"));
     }
 
     private static void awaitFinding(Supplier<DoctorReport> doctor, String kind, String message) {

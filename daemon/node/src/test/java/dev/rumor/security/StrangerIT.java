@@ -179,7 +179,8 @@ class StrangerIT extends SecuredNodes {
             byte[] frame = generator.next();
             boolean hasReply;
             try {
-                hasReply = !(ClientCodec.decodeRequest(ByteBuffer.wrap(frame)) instanceof Request.Gate);
+                Request decoded = ClientCodec.decodeRequest(ByteBuffer.wrap(frame));
+                hasReply = !(decoded instanceof Request.Gate || decoded instanceof Request.Watcher);
             } catch (MalformedException wouldCloseTheConnection) {
                 continue;
             }

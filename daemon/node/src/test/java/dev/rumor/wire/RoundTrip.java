@@ -154,6 +154,8 @@ public final class RoundTrip {
                 request.setSchema(
                         SchemaMapper.change(delete.message(), delete.waitFor()).setDelete(delete.pattern()));
             case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
+            case Request.Watcher watcher ->
+                request.getWatcherBuilder().setName(watcher.name()).setProblem(watcher.problem());
             case Request.Gate gate ->
                 gate.failure()
                         .ifPresent(request.getGateBuilder()

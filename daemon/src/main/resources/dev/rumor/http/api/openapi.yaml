@@ -2081,7 +2081,7 @@ components:
                 type: string
                 description: >-
                   absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
-                  secret_file or unknown. Later releases can add kinds.
+                  secret_file, file, watcher or unknown. Later releases can add kinds.
               member: { $ref: "#/components/schemas/Name" }
               message: { type: string }
               remedy: { type: string }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
@@ -28,6 +29,7 @@ final class ApplyOptions {
     private int maxFailures;
     private boolean sharesOutput;
     private final AccessOptions access = new AccessOptions();
+    private final ApplyStatus status = new ApplyStatus(System::nanoTime);
     private volatile KeyStateReader reader;
 
     // The systemd unit passes the next two options before the user's arguments. So they can be repeated, and need no
@@ -103,6 +105,14 @@ final class ApplyOptions {
         return sharesOutput;
     }
 
+    /// @param subject the keys or the service
+    WatchReporter reporter(String subject) {
+        String target = directory == null ? gateName().orElse("") : directory.toString();
+        WatchReporter reporter = new WatchReporter(subject + " (" + target + ")", status::problem);
+        status.setListener(reporter::reportNow);
+        return reporter;
+    }
+
     /// Empty without a command.
     Optional<String> gateName() {
         return Optional.ofNullable(command).map(CommandGate::name);
@@ -158,7 +168,7 @@ final class ApplyOptions {
                     Optional.ofNullable(results),
                     RevertedKeys.withHistory(node::connect, stdio::printError),
                     stdio);
-            applier.run(reader, this::awaitTurn, retry.getValue() != null, gate);
+            applier.run(reader, this::awaitTurn, retry.getValue() != null, status, gate);
         } catch (IOException e) {
             throw RumorException.failed(FileWrites.message(e));
         }

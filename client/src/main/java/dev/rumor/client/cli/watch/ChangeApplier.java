@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /// Applies each new state of the keys on this host: writes the files, runs the command, and restores the files if
 /// the command fails.
@@ -68,7 +69,12 @@ final class ChangeApplier {
     /// @param delay waits before each change
     /// @param retries whether to repeat a change that was not applied completely
     /// @param gate receives each attempt, with the reason if it has failed
-    void run(KeyStateReader reader, Runnable delay, boolean retries, BiConsumer<KeyState, Optional<Failure>> gate)
+    void run(
+            KeyStateReader reader,
+            Runnable delay,
+            boolean retries,
+            ApplyStatus status,
+            BiConsumer<KeyState, Optional<Failure>> gate)
             throws IOException {
         KeyState last = null;
         Optional<Duration> pause = Optional.empty();
@@ -89,6 +95,7 @@ final class ChangeApplier {
                 pause = Optional.empty();
             }
             last = next;
+            status.started();
             String result = change(next);
             InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
                     ? fallBack(next.instances(), reader)
@@ -102,6 +109,7 @@ final class ChangeApplier {
                     ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                     : Optional.empty();
             awaitsNames = part.needsRetry() && !(retries && !isComplete);
+            status.finished(problem(result, isComplete, part));
             gate.accept(next, isComplete ? Optional.empty() : Optional.of(new Failure(reason(result), output)));
             report(next.id(), result, awaitsNames ? Optional.empty() : pause);
         }
@@ -137,6 +145,16 @@ final class ChangeApplier {
         }
         target.commit();
         return true;
+    }
+
+    /// Unlike a gate, the doctor also learns of problems that the current change has not caused.
+    private Supplier<String> problem(String result, boolean isComplete, InstanceFallback.Result part) {
+        if (!isComplete) {
+            return () -> "its last change is not applied: " + reason(result);
+        }
+        return part.isApplied() && part.omitted() > 0
+                ? () -> "the command has rejected " + part.omitted() + " of the instances"
+                : target.whyOutdated();
     }
 
     private static String reason(String result) {

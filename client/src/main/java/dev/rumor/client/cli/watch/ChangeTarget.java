@@ -3,11 +3,15 @@ package dev.rumor.client.cli.watch;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The place to which `rumor watch` applies a new state of the keys. After [#write], call either [#commit] or
 /// [#restore].
@@ -64,12 +68,24 @@ interface ChangeTarget {
         return 0;
     }
 
+    /// Why this host can differ from the keys although the prepared state is applied, or an empty string. Any thread
+    /// can ask the result, until the next change.
+    Supplier<String> whyOutdated();
+
+    /// @param keys those that the host uses, and that the watcher may no longer get
+    static Optional<String> lostRights(Stream<String> keys) {
+        List<String> lost = keys.sorted().toList();
+        String more = lost.size() > 1 ? " and " + (lost.size() - 1) + " more" : "";
+        return lost.stream().findFirst().map(key -> "the right 'get' is missing for '" + key + "'" + more);
+    }
+
     /// Remembers the last good version, and writes nothing. Used for `--exec` without `--write`.
     class Memory implements ChangeTarget {
 
         private SortedMap<String, byte[]> good = Collections.emptySortedMap();
         private SortedMap<String, byte[]> current = good;
         private boolean isUncertain = true;
+        private KeyWrites writes = KeyWrites.NONE;
         private final PastAttempts attempts = new PastAttempts();
 
         @Override
@@ -84,8 +100,16 @@ interface ChangeTarget {
 
         @Override
         public boolean prepare(KeyState next) {
-            current = next.values();
+            writes = next.writes();
+            current = new TreeMap<>(next.values());
+            good.keySet().stream().filter(writes::isHidden).forEach(key -> current.put(key, good.get(key)));
             return !changes().isEmpty();
+        }
+
+        @Override
+        public Supplier<String> whyOutdated() {
+            Optional<String> problem = lostRights(good.keySet().stream().filter(key -> !writes.isReadable(key)));
+            return () -> problem.orElse("");
         }
 
         private SortedSet<String> changes() {

@@ -22,6 +22,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Files in a directory that contain the values of keys, for `rumor watch --write`.
@@ -64,6 +66,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     private final Set<String> blocked = new HashSet<>();
     private int refusedKeys;
+    private Optional<String> whyOutdated = Optional.empty();
     private boolean wasInterrupted;
 
     /// A problem is logged once while it lasts.
@@ -170,9 +173,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         hasRestoredAny = false;
         journal.replaced.clear();
         SortedSet<String> paths = new TreeSet<>(wanted.keySet());
+        whyOutdated = Optional.empty();
+        keepUnreadable(next.writes());
         wanted = files(next);
         paths.addAll(wanted.keySet());
         paths.addAll(journal.good.keySet());
+        paths.removeIf(path -> next.writes().isHidden(prefix + path));
         for (String path : paths) {
             attempt(path, () -> compare(path));
         }
@@ -185,6 +191,29 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    /// The file of a key remains when the right for this key is lost, until the operator deletes the file.
+    private void keepUnreadable(KeyWrites writes) {
+        journal.good.keySet().removeIf(path -> writes.isHidden(prefix + path) && isMissing(path));
+        Stream<String> lost = Stream.concat(journal.good.keySet().stream(), staged.followedPaths().stream())
+                .filter(path -> !writes.isReadable(prefix + path) && !isMissing(path))
+                .distinct()
+                .map(path -> prefix + path);
+        ChangeTarget.lostRights(lost)
+                .ifPresent(problem -> reportOutdated(problem
+                        + "; the files remain until the right returns, or you delete them and restart the watcher"));
+    }
+
+    private boolean isMissing(String path) {
+        return Files.notExists(tree.file(path));
+    }
+
+    @Override
+    public Supplier<String> whyOutdated() {
+        return whyOutdated
+                .<Supplier<String>>map(problem -> () -> problem)
+                .orElseGet(() -> new LaterEdits(tree, wanted)::problem);
     }
 
     private void followRollouts(KeyWrites writes) throws IOException {
@@ -219,7 +248,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         refusedKeys = 0;
         if (!state.hadKeys()) {
             if (!journal.good.isEmpty()) {
-                report("the node has no keys with the prefix '" + prefix
+                reportOutdated("the node has no keys with the prefix '" + prefix
                         + "', but it may have lost its data; the files remain until one of these keys is set");
             }
             return new TreeMap<>(journal.good);
@@ -227,7 +256,10 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         journal.cursor = state.cursor();
         return FilePaths.of(prefix, state.values(), (key, problem) -> {
             refusedKeys++;
-            report("cannot write the key '" + key + "' to a file: " + problem);
+            // The tools of Consul create an empty key for each folder, and no program misses its file.
+            boolean isFolder = key.endsWith("/") && Arrays.equals(state.values().get(key), new byte[0]);
+            Consumer<String> report = isFolder ? this::report : this::reportOutdated;
+            report.accept("cannot write the key '" + key + "' to a file: " + problem);
         });
     }
 
@@ -476,6 +508,11 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     private void reportKept(String path) {
         report("did not delete " + tree.file(path) + ", because another program has written it");
+    }
+
+    private void reportOutdated(String problem) {
+        whyOutdated = whyOutdated.or(() -> Optional.of(problem));
+        report(problem);
     }
 
     private void report(String problem) {

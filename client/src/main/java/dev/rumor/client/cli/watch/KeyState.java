@@ -69,7 +69,9 @@ record KeyState(
 
     /// After a lost connection, the watch can repeat a state.
     boolean repeats(KeyState earlier) {
-        return id.equals(earlier.id) && hadKeys == earlier.hadKeys;
+        return id.equals(earlier.id)
+                && hadKeys == earlier.hadKeys
+                && writes.readable().equals(earlier.writes.readable());
     }
 
     static String hash(byte[] content) {

@@ -28,6 +28,7 @@ final class KeyStateBuilder {
     private final Consumer<KeyState> states;
     private final SortedMap<String, KeyValue> keys = new TreeMap<>();
     private boolean hadKeys;
+    private List<String> readable = KeyWrites.NONE.readable();
 
     /// The staged values and deletions: now, and in the last complete state.
     private final Map<String, KeyValue> staged = new HashMap<>();
@@ -49,6 +50,11 @@ final class KeyStateBuilder {
         this.states = states;
     }
 
+    /// See [KeyWrites#readable].
+    void setReadable(List<String> prefixes) {
+        readable = prefixes;
+    }
+
     void handle(KeyEvent event, KeyAttributes attributes) {
         if (event instanceof KeyEvent.Changed changed) {
             change(changed.value(), attributes);
@@ -63,13 +69,16 @@ final class KeyStateBuilder {
             // After a start or reset without values, the keys are deleted, unless the node has lost its data.
             hadKeys = hadKeys || CursorTracker.continues(cursor, live.cursor());
             cursor = hadKeys ? live.cursor() : cursor;
+            stagedBefore = stagedBefore.stream()
+                    .filter(each -> readable.stream().anyMatch(each.key()::startsWith))
+                    .toList();
             withdrawals += stagedBefore.stream().anyMatch(this::isWithdrawn) ? 1 : 0;
             stagedBefore.forEach(this::noteCompletion);
             stagedBefore = List.copyOf(staged.values());
             // After a change of the node, a value can be staged again.
             stagedBefore.forEach(each -> completed.remove(each.key(), each.id()));
-            KeyWrites writes =
-                    new KeyWrites(new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed), Set.copyOf(reverted));
+            KeyWrites writes = new KeyWrites(
+                    new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed), Set.copyOf(reverted), readable);
             states.accept(KeyState.of(keys, hadKeys, cursor)
                     .at(live.cursor(), withdrawals)
                     .with(writes));

@@ -35,7 +35,10 @@ final class KeyStateReader {
             KeyWatch watch, String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> observer) {
         return start(publish -> {
             KeyStateBuilder builder = new KeyStateBuilder(cursor, conflicts, observer.andThen(publish));
-            watch.forEachRemaining(event -> builder.handle(event, watch.attributes()));
+            watch.forEachRemaining(event -> {
+                builder.setReadable(watch.readablePrefixes());
+                builder.handle(event, watch.attributes());
+            });
         });
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -12,12 +13,23 @@ import org.jspecify.annotations.NullMarked;
 /// @param staged the staged values, and the staged deletions that the watch has received
 /// @param completed the last staged value that has become stable, because a busy watcher skips states
 /// @param reverted the keys whose last received write is a revert or an undo, including deleted keys
+/// @param readable the prefixes that the watcher may get. The values of other keys are the last ones that it has seen
 @NullMarked
 record KeyWrites(
         Map<String, KeyValue> values,
         Map<String, KeyValue> staged,
         Map<String, RecordId> completed,
-        Set<String> reverted) {
+        Set<String> reverted,
+        List<String> readable) {
 
-    static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of());
+    static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of(), List.of(""));
+
+    boolean isReadable(String key) {
+        return readable.stream().anyMatch(key::startsWith);
+    }
+
+    /// Whether the key may be missing only because the watcher lacks the right for it.
+    boolean isHidden(String key) {
+        return !values.containsKey(key) && !isReadable(key);
+    }
 }

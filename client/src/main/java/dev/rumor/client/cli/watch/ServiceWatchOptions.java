@@ -58,6 +58,10 @@ final class ServiceWatchOptions {
         }
     }
 
+    String name() {
+        return name;
+    }
+
     String prefix() {
         return "service:" + name + "/";
     }

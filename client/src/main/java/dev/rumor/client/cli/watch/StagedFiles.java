@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import dev.rumor.client.KeyValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -104,6 +105,7 @@ final class StagedFiles {
     private static boolean isReturn(String key, Entry entry, KeyWrites writes) {
         KeyValue value = writes.values().get(key);
         return !writes.staged().containsKey(key)
+                && !writes.isHidden(key)
                 && !isCompleted(key, entry, writes)
                 && !entry.hash().equals(hashOf(value))
                 && entry.returnsTo(value);
@@ -138,10 +140,15 @@ final class StagedFiles {
                 stable.put(path, value.id().toString());
             }
         }
-        stable.keySet().removeIf(path -> !paths.contains(path) && !entries.containsKey(path));
+        stable.keySet()
+                .removeIf(
+                        path -> !paths.contains(path) && !entries.containsKey(path) && !writes.isHidden(prefix + path));
     }
 
     private void follow(String path, Entry entry, KeyWrites writes) {
+        if (writes.isHidden(prefix + path)) {
+            return;
+        }
         KeyValue staged = writes.staged().get(prefix + path);
         KeyValue value = writes.values().get(prefix + path);
         boolean isSame = entry.hash().equals(hashOf(value));
@@ -165,6 +172,11 @@ final class StagedFiles {
         }
         boolean wasTried = value.id().toString().equals(stable.get(path));
         return entry.returnsTo(value) && !wasTried ? Version.own(value.value()) : entry.fallback();
+    }
+
+    /// The files that follow a key, including those that already had the right content.
+    Set<String> followedPaths() {
+        return Collections.unmodifiableSet(stable.keySet());
     }
 
     boolean contains(String path) {

@@ -8,6 +8,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
+import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.ExitCode;
@@ -103,7 +104,8 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     private void followService() {
-        try (ServiceWatch watch = node.whenListening(() -> service.open(node, node.options(), stdio::printError))) {
+        try (WatchReporter reporter = apply.reporter("the service " + service.name());
+                ServiceWatch watch = node.whenListening(() -> openService(reporter))) {
             reconnect = watch::reconnect;
             if (apply.areUsed()) {
                 apply.run(service.prefix(), node, cursor -> service.states(watch), stdio);
@@ -113,8 +115,15 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
+    private ServiceWatch openService(WatchReporter reporter) {
+        return apply.areUsed()
+                ? reporter.openService(service.name(), node.addresses(), node.options(), stdio::printError)
+                : service.open(node, node.options(), stdio::printError);
+    }
+
     private void followKeys() {
-        try (KeyWatch watch = node.whenListening(this::openKeys)) {
+        try (WatchReporter reporter = apply.reporter(prefix + "*");
+                KeyWatch watch = node.whenListening(() -> openKeys(reporter))) {
             reconnect = watch::reconnect;
             if (apply.gateName().isPresent()) {
                 applyAsGate(watch);
@@ -133,13 +142,15 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private KeyWatch openKeys() {
-        ClientIdentity identity = node.identity(!apply.areUsed() && stdio.printsToTerminal());
-        return apply.gateName()
-                .map(name -> KeyWatch.openGate(
-                        prefix, name, node.addresses(), node.options(), stdio::printError, apply.sharesOutput()))
-                .orElseGet(() ->
-                        KeyWatch.open(prefix, from, node.addresses(), node.options(), identity, stdio::printError));
+    private KeyWatch openKeys(WatchReporter reporter) {
+        if (!apply.areUsed()) {
+            ClientIdentity identity = node.identity(stdio.printsToTerminal());
+            return KeyWatch.open(prefix, from, node.addresses(), node.options(), identity, stdio::printError);
+        }
+        String gate = apply.gateName().orElse("");
+        ClientIdentity identity = gate.isEmpty() ? node.identity(false) : ClientIdentity.UNNAMED;
+        return reporter.openKeys(
+                prefix, gate, apply.sharesOutput(), node.addresses(), node.options(), identity, stdio::printError);
     }
 
     private void applyAsGate(KeyWatch watch) {

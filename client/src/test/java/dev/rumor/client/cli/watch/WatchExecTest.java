@@ -140,7 +140,7 @@ class WatchExecTest {
                             Optional.empty(),
                             RevertedKeys.RECEIVED,
                             silent())
-                    .run(reader, () -> {}, false, (state, failure) -> {});
+                    .run(reader, () -> {}, false, new ApplyStatus(() -> 0), (state, failure) -> {});
         }
         assertThat(output()).hasContent("nginx/a\nnginx/a nginx/b\n");
     }
@@ -198,6 +198,7 @@ class WatchExecTest {
                                 }
                             },
                             false,
+                            new ApplyStatus(() -> 0),
                             (state, failure) -> {});
         }
         assertThat(applied).containsExactly("2");
@@ -448,7 +449,7 @@ class WatchExecTest {
                 null);
         try (KeyFiles files = KeyFiles.open(directory(), "web/", new AccessOptions(), message -> {})) {
             new ChangeApplier(files, Optional.of(command), Optional.empty(), RevertedKeys.RECEIVED, silent())
-                    .run(reader, () -> {}, false, (state, failure) -> applied.release());
+                    .run(reader, () -> {}, false, new ApplyStatus(() -> 0), (state, failure) -> applied.release());
         }
         assertThat(output()).hasContent("127.0.0.1");
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// A state is a list of writes such as `a=1@1`: the key, the value and the time. `*` marks a staged value, `!` a
 /// revert, and an empty value is a deletion. The command refuses the value `invalid`. It accepts `crash`, but fails
-/// from then on.
+/// from then on. After `only`, a state can name the one key that the watcher may get.
 abstract class WatchScenario {
 
     static final String PREFIX = "app/";
@@ -40,6 +40,7 @@ abstract class WatchScenario {
     final List<Optional<String>> failures = new ArrayList<>();
     private Optional<HostResults> results = Optional.empty();
     int delays;
+    final ApplyStatus status = new ApplyStatus(() -> 0);
 
     @TempDir
     Path home;
@@ -106,7 +107,7 @@ abstract class WatchScenario {
                 InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
         try (KeyFiles files = open()) {
             new ChangeApplier(files, Optional.of(command), results, RevertedKeys.RECEIVED, stdio)
-                    .run(KeyStateReader.start(source), () -> delays++, false, (state, failure) -> {
+                    .run(KeyStateReader.start(source), () -> delays++, false, status, (state, failure) -> {
                         failures.add(failure.map(CommandGate.Failure::reason));
                         applied.release();
                     });
@@ -114,7 +115,9 @@ abstract class WatchScenario {
     }
 
     static void send(String state, boolean isFirst, KeyStateBuilder builder) {
-        for (String write : state.split(" ")) {
+        String[] halves = state.split(" only ");
+        builder.setReadable(List.of(PREFIX + (halves.length > 1 ? halves[1] : "")));
+        for (String write : halves[0].split(" ")) {
             String[] parts = write.split("[=@*!]");
             int time = Integer.parseInt(parts[2]);
             KeyValue value = new KeyValue(

@@ -8,6 +8,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.map.ReadableMarks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Returns the keys with a prefix and their values, and then all changes.
 ///
@@ -51,6 +53,12 @@ public final class KeyWatcher implements AutoCloseable {
     private WatchCursor afterChanges;
 
     private boolean usesSuffixes;
+
+    /// See [KeyBatch.Scope].
+    private List<String> readable = List.of();
+
+    private Map<Origin, Long> marks = Map.of();
+    private boolean hasGrown;
 
     /// The last cursor that the client has received.
     private WatchCursor sent;
@@ -97,6 +105,21 @@ public final class KeyWatcher implements AutoCloseable {
         execute(() -> usesSuffixes = true);
     }
 
+    /// Notes in each cursor which parts of the prefix the client may get. Call this before [#start].
+    public void setReadable(List<String> parts) {
+        if (!parts.equals(List.of(prefix))) {
+            execute(() -> {
+                readable = parts;
+                marks = ReadableMarks.of(parts);
+            });
+        }
+    }
+
+    /// Sends a reset instead of the changes after the requested cursor. Call this before [#start].
+    public void startWithReset() {
+        execute(() -> needsReset = true);
+    }
+
     /// Call this when the map contains the values of the cluster.
     ///
     /// @param started runs when the watcher notices every further change, or has ended
@@ -134,8 +157,17 @@ public final class KeyWatcher implements AutoCloseable {
         ShownKeys shown = watchers.distribute();
         ShownKeys map = isStable ? shown.withoutStaged() : shown;
         Map<Origin, Long> known = position == null ? requested : position.parts();
-        if (known != null && !needsReset && map.canResume(known)) {
+        boolean canResume = known != null && !needsReset && map.canResume(known);
+        hasGrown = false;
+        if (canResume && ReadableMarks.cover(known, readable.isEmpty() ? List.of(prefix) : readable)) {
             snapshot = map.changesSince(known, prefix).iterator();
+        } else if (canResume && !readable.isEmpty()) {
+            // An older client ignores this reset, so it needs the deletions.
+            Stream<AttributedValue> deleted =
+                    map.changesSince(known, prefix).filter(each -> each.value().isDeleted());
+            snapshot = Stream.concat(deleted, map.stream(prefix)).iterator();
+            needsReset = true;
+            hasGrown = true;
         } else {
             snapshot = map.stream(prefix).iterator();
             needsReset = known != null;
@@ -241,6 +273,7 @@ public final class KeyWatcher implements AutoCloseable {
             return;
         }
         List<KeyEvent> events = new ArrayList<>();
+        KeyBatch.Scope scope = new KeyBatch.Scope(readable, needsReset && hasGrown);
         if (needsReset) {
             needsReset = false;
             suffixBudget = 0; // a client can discard its cursor with its values
@@ -271,7 +304,7 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Live(nextCursor()));
         }
         boolean isLast = isComplete && !follows;
-        send(new KeyBatch(events, isLast, attributes));
+        send(new KeyBatch(events, isLast, attributes, scope));
         if (isLast) {
             end();
         }
@@ -290,7 +323,7 @@ public final class KeyWatcher implements AutoCloseable {
             suffixBudget -= suffix.length();
             return suffix;
         }
-        String whole = position.text();
+        String whole = position.text(marks);
         suffixBudget = usesSuffixes && whole.length() > CursorTracker.SHORT_CHARACTERS ? whole.length() : 0;
         return whole;
     }

@@ -4,6 +4,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.WatchPosition;
 import dev.rumor.wire.CursorCodec;
 import java.lang.ref.WeakReference;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ final class WatchCursor {
     private final StagedKeys staged;
     private final CursorCodec codec;
     private @Nullable String text;
+    private Map<Origin, Long> lastMarks = Map.of();
+    private String markedText = "";
 
     /// The argument of the last [#suffixFor]. A strong reference would keep all earlier positions in memory.
     private WeakReference<WatchCursor> suffixBase = new WeakReference<>(null);
@@ -42,6 +45,20 @@ final class WatchCursor {
             text = codec.encode(parts());
         }
         return text;
+    }
+
+    /// Like [#text()], with additional parts. Watchers with the same rights share the result.
+    String text(Map<Origin, Long> marks) {
+        if (marks.isEmpty()) {
+            return text();
+        }
+        if (!marks.equals(lastMarks)) {
+            Map<Origin, Long> all = new LinkedHashMap<>(parts());
+            all.putAll(marks);
+            markedText = codec.encode(all);
+            lastMarks = marks;
+        }
+        return markedText;
     }
 
     /// Empty if the watcher needs the whole [#text].

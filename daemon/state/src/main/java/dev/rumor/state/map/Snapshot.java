@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The content of a [StateMap] at one moment.
@@ -116,6 +117,16 @@ public final class Snapshot {
     /// Whether the map had all changes up to this cursor or version vector.
     public boolean contains(Map<Origin, Long> cursor) {
         return decode(cursor).filter(this::contains).isPresent();
+    }
+
+    /// Whether the cursor has records, but only of origins that this map has never seen. A restored map knows the
+    /// origins of its backup. They can be in a [RetiredList] that is newer than the backup, so such a cursor proves
+    /// nothing.
+    public boolean isUnrelatedTo(Map<Origin, Long> cursor) {
+        Map<Origin, Long> numbers = new TreeMap<>(retired.expand(cursor).orElse(Collections.emptyMap()));
+        numbers.values().removeIf(number -> number == 0);
+        return !numbers.isEmpty()
+                && numbers.keySet().stream().allMatch(each -> origins.of(each).number() == 0);
     }
 
     private boolean contains(Cursor cursor) {

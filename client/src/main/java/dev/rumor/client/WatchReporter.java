@@ -1,0 +1,111 @@
+package dev.rumor.client;
+
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.WatcherReport;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Opens one watch, and reports to its node whether the application has applied the values. [RumorClient#doctor] shows
+/// a problem as a finding. A node before release 0.5 gets no reports.
+@NullMarked
+public final class WatchReporter implements AutoCloseable {
+    private static final int INTERVAL_SECONDS = 10;
+
+    private final String name;
+    private final Supplier<String> problem;
+
+    /// A report can block, because a node stops reading from a watcher that does not read.
+    private final Thread sender = new Thread(this::sendAll, "rumor-watch-reports");
+
+    private final Semaphore changes = new Semaphore(0);
+    private volatile @Nullable Connection connection;
+    private boolean isOpen;
+
+    /// @param name describes the watch in a finding
+    /// @param problem returns why the values are not applied, or an empty string. It is called on other threads:
+    ///     for each connection, every ten seconds, and after [#reportNow]. Admins see the text
+    public WatchReporter(String name, Supplier<String> problem) {
+        this.name = Arguments.required(name, "name");
+        this.problem = Arguments.required(problem, "problem");
+        sender.setDaemon(true);
+    }
+
+    /// Like [KeyWatch#openGate(String, String, List, ConnectOptions, Consumer, boolean)].
+    ///
+    /// @param gate empty if the watch is no gate of rollouts
+    public KeyWatch openKeys(
+            String prefix,
+            String gate,
+            boolean sharesOutput,
+            List<Address> nodes,
+            ConnectOptions connect,
+            ClientIdentity identity,
+            Consumer<String> log) {
+        return open(() ->
+                new KeyWatch(prefix, "", nodes, connect, identity, log).connect(gate, sharesOutput, this::connected));
+    }
+
+    /// Like [ServiceWatch#open].
+    public ServiceWatch openService(String service, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+        return open(() -> ServiceWatch.open(service, nodes, connect, log, this::connected));
+    }
+
+    private synchronized <T> T open(Supplier<T> opener) {
+        if (isOpen) {
+            throw new IllegalStateException("this reporter already has a watch; create one for each watch");
+        }
+        T watch = opener.get();
+        isOpen = true;
+        sender.start();
+        return watch;
+    }
+
+    /// Call this when the problem may have changed. It does not block.
+    public void reportNow() {
+        changes.release();
+    }
+
+    private void connected(Connection opened) {
+        connection = null;
+        opened.awaitVersions();
+        if (!opened.isBeforeRelease05()) {
+            send(opened);
+            connection = opened;
+            reportNow(); // the sender has skipped a change since the first report
+        }
+    }
+
+    private void sendAll() {
+        try {
+            while (true) {
+                changes.tryAcquire(INTERVAL_SECONDS, TimeUnit.SECONDS);
+                changes.drainPermits();
+                Optional.ofNullable(connection).ifPresent(this::send);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void send(Connection target) {
+        WatcherReport.Builder report = WatcherReport.newBuilder().setName(name).setProblem(problem.get());
+        try {
+            target.send(List.of(ClientRequest.newBuilder().setWatcher(report).build()));
+        } catch (IOException lost) {
+            // The watch reconnects, and each connection begins with a report.
+        }
+    }
+
+    /// Ends the reports. Close the watch too.
+    @Override
+    public void close() {
+        sender.interrupt();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.rumor.client.cli.watch;
+
+import dev.rumor.client.text.Quantity;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/// Whether a watcher has applied the current values, for `rumor doctor`. Any thread can ask for the [#problem].
+@NullMarked
+final class ApplyStatus {
+    private final LongSupplier nanos;
+    private Runnable listener = () -> {};
+    private Supplier<String> current = () -> "";
+    private String lastProblem = "";
+
+    ApplyStatus(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /// @param changed follows each attempt, and must not block
+    synchronized void setListener(Runnable changed) {
+        listener = changed;
+    }
+
+    /// The last problem lasts until the end of the attempt.
+    synchronized void started() {
+        long start = nanos.getAsLong();
+        Duration limit = ChangeCommand.FIRST_WARNING;
+        current = () -> nanos.getAsLong() - start > limit.toNanos()
+                ? "a change has been running for more than " + Quantity.format(limit)
+                : lastProblem;
+    }
+
+    /// @param problem is not called during a later attempt, so it can look at the files
+    synchronized void finished(Supplier<String> problem) {
+        current = problem;
+        lastProblem = problem.get();
+        listener.run();
+    }
+
+    /// Empty if there is none.
+    synchronized String problem() {
+        lastProblem = current.get();
+        return lastProblem;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.Principal;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.security.Rights;
+import dev.rumor.host.watch.KeyWatcher;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// The batches of a watcher, without the keys that its client may not get. The cursors name the readable parts of the
+/// prefix, so the stream ends when these parts change. The client then continues as after any lost connection.
+@NullMarked
+final class PermittedKeys implements Batches<KeyBatch> {
+    private final KeyWatcher watcher;
+    private final String prefix;
+    private final Rights rights;
+    private final Principal client;
+    private final Runnable onClose;
+
+    /// @param rights those of the client at the start
+    PermittedKeys(KeyWatcher watcher, String prefix, Rights rights, Principal client, Runnable onClose) {
+        this.watcher = watcher;
+        this.prefix = prefix;
+        this.rights = rights;
+        this.client = client;
+        this.onClose = onClose;
+        watcher.setReadable(rights.readable(prefix));
+    }
+
+    @Override
+    public void next(Consumer<KeyBatch> receiver) {
+        watcher.next(batch -> {
+            if (isPermitted()) {
+                receiver.accept(rights.filter(batch));
+            } else {
+                close();
+                receiver.accept(new KeyBatch(List.of(), true));
+            }
+        });
+    }
+
+    @Override
+    public boolean isPermitted() {
+        Rights current = client.rights();
+        return current.equals(rights) || current.readable(prefix).equals(rights.readable(prefix));
+    }
+
+    @Override
+    public void close() {
+        onClose.run();
+        watcher.close();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.rumor.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.WatcherState;
+import dev.rumor.client.Finding;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class WatcherStatesTest {
+    private final AtomicLong nanos = new AtomicLong();
+    private final WatcherStates watchers = new WatcherStates("n1", nanos::get);
+
+    @Test
+    void onlyAWatcherThatRepeatsItsReportCanBeSilent() {
+        watchers.open("gate", false);
+        WatcherState stopped = watchers.open("stopped", true);
+        nanos.addAndGet(WatcherStates.MAX_SILENCE.toNanos() + 1);
+        assertThat(watchers.findings()).singleElement().asString().contains("stopped", "silent");
+
+        stopped.report("");
+        assertThat(watchers.findings()).isEmpty();
+    }
+
+    @Test
+    void manyFindingsAreCountedAndAnOlderMemberGetsNoDetails() {
+        for (int k = 0; k < 40; k++) {
+            watchers.open("private/" + k, true).report("failed");
+        }
+        List<Finding> findings = FindingDetails.limit(watchers.findings());
+
+        assertThat(findings).hasSize(9).last().asString().contains("32 more");
+        assertThat(FindingDetails.hideNewKinds(findings.getFirst())).asString().doesNotContain("private");
+    }
+}
