@@ -40,7 +40,8 @@ final class BlockingQueries {
         /// Runs on the HTTP event loop. The future can complete on any thread.
         CompletableFuture<Reading> read(IndexKind kind);
 
-        /// A hash of the question, see [IssuedIndexes#find].
+        /// A hash of the question, see [IssuedIndexes#find]. It must stay the same when the rights of the client
+        /// change, because the old and the new result can have the same index.
         long id();
 
         /// Whether the result is one key, whose `ModifyIndex` is the index of the result.

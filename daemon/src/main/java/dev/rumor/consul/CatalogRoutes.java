@@ -86,8 +86,17 @@ final class CatalogRoutes {
 
         @Override
         public long id() {
+            Rights client = request.rights();
+            return client.equals(Rights.ALL) ? resultId() : ContentHash.add(question(), client.name());
+        }
+
+        private long question() {
             long path = ContentHash.add(request.route().hashCode(), request.name());
-            long question = ContentHash.add(path, selection.hashCode());
+            return ContentHash.add(path, selection.hashCode());
+        }
+
+        private long resultId() {
+            long question = question();
             // Most reads see the whole result, and need not hash the rules.
             return rights.equals(Rights.ALL.rules()) ? ContentHash.add(question, 1) : ContentHash.add(question, rights);
         }
@@ -116,7 +125,7 @@ final class CatalogRoutes {
             return cache.get(new Key(request.route(), selection, rights, kind), source, () -> {
                 Numbering numbering = queries.indexes().numbering(kind, Indexes.Source.CATALOG, catalog.revision());
                 numbering.detach();
-                CatalogVersions versions = new CatalogVersions(numbering, id());
+                CatalogVersions versions = new CatalogVersions(numbering, resultId());
                 return selection
                         .worker()
                         .run(() -> compute.apply(new CatalogQuery(

@@ -52,7 +52,14 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
 
     @Override
     public long id() {
-        return isOneKey() ? idOf(key) : ContentHash.add(ContentHash.add(idOf(key), form + separator), rights.rules());
+        if (isOneKey()) {
+            return idOf(key);
+        }
+        long question = ContentHash.add(idOf(key), form + separator);
+        // Without security, the id stays the one that earlier releases have saved.
+        return rights.equals(Rights.ALL)
+                ? ContentHash.add(question, rights.rules())
+                : ContentHash.add(question, rights.name());
     }
 
     @Override

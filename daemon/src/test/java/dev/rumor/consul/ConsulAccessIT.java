@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,30 @@ class ConsulAccessIT {
                     .doesNotContain(token.bearer());
             assertThat(port.expect(403, "GET kv/b?token=" + token.bearer()).body())
                     .doesNotContain(token.bearer());
+        }
+    }
+
+    @Test
+    void aBlockingQueryEndsWhenANewRightChangesItsResult() throws IOException {
+        try (ConsulPort port = secured(Map.of("consul-loopback-rights", "admin"))) {
+            port.ok("PUT kv/app/a 1");
+            port.ok("PUT kv/db/a 1");
+            port.ok("PUT agent/service/register {'Name':'db'}");
+            Map<String, Long> indexes = new HashMap<>();
+            for (String query :
+                    List.of("GET kv/?recurse", "GET catalog/services?stale", "GET health/service/db?stale")) {
+                EVENTUALLY.until(() -> port.ok(query).body().contains("\"db"));
+                indexes.put(query, port.ok(query, HEADER, token.bearer()).index());
+            }
+
+            Files.writeString(directory.resolve("access"), "\napp get db/ discover db", StandardOpenOption.APPEND);
+            port.node().rumor().host().security().orElseThrow().refresh(LoggerFactory.getLogger("rumor.n1"));
+
+            indexes.forEach((query, index) -> {
+                Answer next = port.ok(query + "&index=" + index, HEADER, token.bearer());
+                assertThat(next.body()).contains("\"db");
+                assertThat(next.index()).isGreaterThan(index);
+            });
         }
     }
 
