@@ -256,7 +256,7 @@ class WatchApplyIT {
         assertThat(home.resolve("out/.rumor-watch-new")).doesNotExist();
     }
 
-    /// Only the second token may read the key `b`.
+    /// Only the second token may read the key `b`, so it causes a reset.
     @Test
     void sighupUsesANewTokenAndSurvivesAnInvalidOne() throws IOException {
         Path secret = Files.writeString(home.resolve("secret"), ClusterSecrets.generate());
@@ -283,7 +283,8 @@ class WatchApplyIT {
                 awaitLog("reloaded after SIGHUP");
                 admin.set("b", "3".getBytes(UTF_8));
                 await().until(() -> watch.outputLines().contains("b  3"));
-                assertThat(watch.outputLines()).containsExactly("a  1", "a  2", "b  3");
+                awaitLog("reset: all current values follow");
+                assertThat(watch.outputLines()).containsExactly("a  1", "a  2", "a  2", "b  3");
             }
         }
     }
