@@ -863,6 +863,13 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
+    /// Returns the seeds that have not answered, while the daemon is not [synchronised][Health#synchronised].
+    /// Daemons report them since release 0.5.
+    public List<String> awaitedSeeds() {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
+        return List.copyOf(request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus().getAwaitedSeedsList());
+    }
+
     /// Returns the versions of the daemon and of its cluster.
     public Versions versions() {
         return VersionExchange.versions(await(requests.call(VersionExchange.request(), Duration.ZERO)), this::members);

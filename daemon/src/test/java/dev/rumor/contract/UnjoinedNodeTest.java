@@ -17,6 +17,8 @@ import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -118,6 +120,23 @@ class UnjoinedNodeTest {
         frontEnds.forEach(FrontEnd::close);
         assertThat(node.rumor().status().records()).isEqualTo(6);
         assertThat(get(node, "/ready").statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void statusDoctorAndRefusalsNameTheSeedThatDoesNotAnswer() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String dead = "127.0.0.1:" + silent.getLocalPort();
+            DaemonNode node = start("n2", "seeds", address(start("n1", "seeds", dead)) + "," + dead);
+            await().until(() -> node.rumor().awaitedSeeds().equals(List.of(dead)));
+
+            try (RumorClient client = RumorClient.connect(node.rumor().address(), TestTimeout.LIMIT)) {
+                assertThat(client.awaitedSeeds()).containsExactly(dead);
+            }
+            assertThat(get(node, "/v1/status").body()).contains("\"awaited_seeds\":[\"" + dead + "\"]");
+            assertThat(get(node, "/v1/doctor").body()).contains("no answer from " + dead, "--first");
+            assertThat(get(node, "/v1/keys/unknown").body()).contains("no answer from " + dead);
+            assertThat(node.rumor().versions().cluster()).isEqualTo("0.2");
+        }
     }
 
     /// Each request waits for some seconds, so they run at the same time.

@@ -39,6 +39,7 @@ public final class StatusCommand implements Callable<Integer> {
                 + "keys (an object with count, max_count, bytes, max_bytes, memory, capacity, limited_by and problem), "
                 + "synchronised, out_of_contact_ms (only while no member is connected), clock_offsets_ms and "
                 + "absent_for_ms (objects by member), isolated (at least half of the members are absent), "
+                + "awaited_seeds (only while the node waits for seeds that have not answered), "
                 + "faults (only if members have any: objects with member, disk, too_small and behind_ms), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
@@ -76,7 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (record != null) {
                 print(client.receipts(record));
             } else {
-                print(client.status(), client.versions(), client.health(), client.faults());
+                printStatus(client);
             }
         }
         stdio.out().flush();
@@ -110,15 +111,20 @@ public final class StatusCommand implements Callable<Integer> {
         return String.join(", ", first) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
     }
 
-    private void print(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
+    private void printStatus(RumorClient client) {
+        Status status = client.status();
+        Versions versions = client.versions();
+        Optional<Health> health = client.health();
+        List<MemberFault> faults = client.faults();
+        List<String> seeds = health.map(Health::synchronised).orElse(true) ? List.of() : client.awaitedSeeds();
         if (json) {
-            stdio.out().println(JsonFormat.status(status, versions, health, faults));
+            stdio.out().println(JsonFormat.status(status, versions, health, faults, seeds));
         } else {
-            printText(status, versions, health, faults);
+            printText(status, versions, health, faults, seeds);
         }
     }
 
-    private void printText(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
+    private void printText(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> seeds) {
         Status.Limits limits = status.limits();
         Table table = new Table()
                 .row("name", status.name())
@@ -135,6 +141,9 @@ public final class StatusCommand implements Callable<Integer> {
                         "payload " + Quantity.bytes(limits.maxPayload()) + ", log "
                                 + Quantity.bytes(limits.retainBytes()) + " (" + Quantity.bytes(limits.retainHard())
                                 + " while members lack records)");
+        if (!seeds.isEmpty()) {
+            table.row("seeds", "no answer from " + String.join(", ", seeds));
+        }
         health.ifPresent(each -> {
             addContact(table, each);
             if (each.isIsolated(status.members())) {

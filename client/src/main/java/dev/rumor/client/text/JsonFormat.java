@@ -163,7 +163,7 @@ public final class JsonFormat {
     }
 
     public static JsonObject status(
-            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
+            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> awaitedSeeds) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
@@ -181,6 +181,9 @@ public final class JsonFormat {
         health.ifPresent(each -> addHealth(json.put("isolated", each.isIsolated(status.members())), each));
         if (!faults.isEmpty()) {
             json.put("faults", faults.stream().map(JsonFormat::fault).toList());
+        }
+        if (!awaitedSeeds.isEmpty()) {
+            json.put("awaited_seeds", awaitedSeeds);
         }
         return Release01Client.addFields(json, status);
     }

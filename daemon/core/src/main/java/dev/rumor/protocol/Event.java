@@ -103,6 +103,10 @@ public sealed interface Event {
     /// @param names the nodes that have answered, which can include this one
     record SeedsReached(List<String> names) implements Event {}
 
+    /// The node has founded its cluster or has copied its keys, now or before a restart. A seed that has not answered
+    /// can no longer mean that it belongs to another one.
+    record Synchronised() implements Event {}
+
     /// Further messages on this link would only wait in memory.
     record SendBufferFull(long link) implements Event {}
 

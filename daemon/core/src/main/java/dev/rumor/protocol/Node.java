@@ -165,9 +165,10 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
             case Event.Disconnected disconnected -> disconnected(disconnected.link());
             case Event.SeedsReached(List<String> names) -> {
-                versions.seedsReached();
+                versions.clusterFound();
                 directory.seedsReached(names);
             }
+            case Event.Synchronised _ -> versions.clusterFound();
             case Event.SendBufferFull full -> links.setFull(full.link(), true);
             case Event.SendBufferDrained drained -> {
                 links.setFull(drained.link(), false);

@@ -58,7 +58,7 @@ final class VersionAgreement {
         }
     }
 
-    void seedsReached() {
+    void clusterFound() {
         knowsCluster = true;
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,8 @@ public final class NodeException extends RuntimeException {
     public static final String NOT_SYNCHRONISED =
             "the node is not ready: it has not synchronised with its cluster yet; check its --seeds and its log,"
                     + " or start it with --first if it is the first node of a new cluster";
+
+    private static final int MAX_NAMED_SEEDS = 5;
 
     /// Why a failed condition has no current id.
     private enum Obstacle {
@@ -99,6 +102,21 @@ public final class NodeException extends RuntimeException {
     }
 
     /// The node cannot answer, because it has never had the keys and the members of its cluster.
+    /// @param silentSeeds the seeds that have not answered
+    public static NodeException notSynchronised(List<String> silentSeeds) {
+        if (silentSeeds.isEmpty()) {
+            return notSynchronised();
+        }
+        int named = Math.min(silentSeeds.size(), MAX_NAMED_SEEDS);
+        return new NodeException(
+                ErrorCode.NOT_READY,
+                "the node is not ready: it has not synchronised with its cluster yet, and has no answer from "
+                        + String.join(", ", silentSeeds.subList(0, named))
+                        + (named < silentSeeds.size() ? " and " + (silentSeeds.size() - named) + " more" : "")
+                        + "; start these seeds or remove them from --seeds, or give --first to one node of a new"
+                        + " cluster");
+    }
+
     public static NodeException notSynchronised() {
         return new NodeException(ErrorCode.NOT_READY, NOT_SYNCHRONISED);
     }

@@ -169,6 +169,7 @@ public interface Session {
             Versions versions,
             Health health,
             List<MemberFault> faults,
+            List<String> awaitedSeeds,
             boolean isCaughtUp,
             List<String> lagging,
             Duration lag,

@@ -585,6 +585,13 @@ public final class Rumor implements AutoCloseable {
         return await(session.overview()).faults();
     }
 
+    /// Returns the seeds that have not answered, while this node is not [synchronised][Health#synchronised].
+    ///
+    /// @throws RumorException if the node has stopped
+    public List<String> awaitedSeeds() {
+        return await(session.overview()).awaitedSeeds();
+    }
+
     /// Returns the versions of this node and of its cluster.
     ///
     /// @throws RumorException if the node has stopped

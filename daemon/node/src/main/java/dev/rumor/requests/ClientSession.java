@@ -250,6 +250,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
                 ApiMapper.versions(state),
                 state.health().orElseThrow(),
                 state.faults(),
+                parts.keys().awaitedSeeds(),
                 state.status().isCaughtUp(),
                 state.laggingMembers(),
                 parts.commitLag().update(state),

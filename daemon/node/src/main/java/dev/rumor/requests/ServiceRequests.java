@@ -38,7 +38,8 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
         return whenReady(() -> checkVersion(service)
                 .thenCompose(_ -> checkNames(service))
-                .thenCompose(_ -> own().register(client.rights(), service, others)));
+                .thenCompose(_ -> own().register(client.rights(), service, others))
+                .thenCompose(_ -> raiseVersion(service)));
     }
 
     /// A member of release 0.3 would answer with a part of the tags, and a proxy would apply a part of its rules.
@@ -49,8 +50,19 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
         String feature = "an instance with " + OlderServices.MORE_TAGS;
         Answer<Boolean> answer = new Answer<>(parts.node());
         answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
+                .map(problem -> problem.code() == ErrorCode.NOT_READY ? parts.keys().whyNotReady().orElse(problem) : problem)
                 .ifPresentOrElse(answer::failed, () -> answer.complete(true)));
         return answer;
+    }
+
+    /// The record of the instance cannot do this for a lone node, because service files write the same one at 0.3.
+    private CompletableFuture<Void> raiseVersion(ServiceDefinition service) {
+        if (OlderServices.moreTags(service).isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        Answer<Boolean> answer = new Answer<>(parts.node());
+        answer.runOnLoop(() -> parts.keys().raiseVersion(ClusterVersion.V0_4, answer.then(_ -> answer.succeeded(true))));
+        return CompletableFuture.allOf(answer);
     }
 
     private CompletableFuture<Void> checkNames(ServiceDefinition service) {

@@ -181,6 +181,22 @@ final class PeerDialer {
         return seeds.stream().noneMatch(each -> each.reachedNames.isEmpty());
     }
 
+    /// The seeds that keep [#hasReachedSeeds] false. A host name with several addresses also names a silent one.
+    List<String> silentSeeds() {
+        return seeds.stream()
+                .filter(seed -> seed.reachedNames.isEmpty())
+                .map(seed -> seed.addresses.getFirst() + silentAddress(seed))
+                .toList();
+    }
+
+    private String silentAddress(Target seed) {
+        return seed.resolved.stream()
+                .filter(each -> seed.resolved.size() > 1 && !membersByAddress.containsKey(each))
+                .findFirst()
+                .map(each -> " at " + each.getAddress().getHostAddress())
+                .orElse("");
+    }
+
     /// The nodes that have answered at the addresses of the seeds, see [#hasReachedSeeds].
     List<String> seedNames() {
         return seeds.stream().flatMap(each -> each.reachedNames.stream()).toList();

@@ -53,6 +53,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private long startNanos;
     private Future<?> silenceCheck;
     private boolean hasReachedSeeds;
+    private volatile List<String> silentSeeds;
 
     /// @param authenticating the connections of the other event loop, see [SecureDial]
     PeerManager(
@@ -72,6 +73,12 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         this.resolver = new NameResolver(warnings);
         this.addressCheck = new AddressCheck(connections, host::advertised, log);
         this.dialer = new PeerDialer(options.name(), options.seeds(), this, new SplittableRandom());
+        this.silentSeeds = dialer.silentSeeds();
+    }
+
+    /// The seeds that have not answered since the start. Any thread can call this method.
+    List<String> silentSeeds() {
+        return silentSeeds;
     }
 
     /// @param knowsLargeCluster see [PeerDialer#startWithMembers]
@@ -164,6 +171,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             hasReachedSeeds = true;
             host.post(() -> host.handle(new Event.SeedsReached(dialer.seedNames())));
         }
+        silentSeeds = dialer.silentSeeds();
     }
 
     void close(Effect.Close effect) {

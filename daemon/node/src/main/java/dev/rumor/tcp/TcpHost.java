@@ -165,6 +165,7 @@ public final class TcpHost implements NodeLoop {
     private Event.DiskChanged lastDiskChange;
 
     private boolean hasStarted;
+    private boolean waitsForSeeds;
 
     /// Whether the disk has paused the peers for too long. The host then reads from them again, because their
     /// heartbeats and reports must not wait for a disk. The node discards the records for which it has no room.
@@ -190,6 +191,7 @@ public final class TcpHost implements NodeLoop {
     private TcpHost(Options options, EventLoops loops) {
         this.options = options;
         this.log = options.log();
+        this.waitsForSeeds = !options.seeds().isEmpty();
         this.loop = loops.next();
         this.warnings = new RateLimitedLog(log::warn, this::now);
         this.drops = new DropCounter(new RateLimitedLog(log::warn, this::now));
@@ -336,6 +338,11 @@ public final class TcpHost implements NodeLoop {
             @Override
             public Status status() {
                 return node.status();
+            }
+
+            @Override
+            public List<String> silentSeeds() {
+                return peers.silentSeeds();
             }
 
             @Override
@@ -539,8 +546,16 @@ public final class TcpHost implements NodeLoop {
         }
         updateDiskProblem();
         updateBackpressure();
+        reportSynchronisation();
         if (stopping) {
             post(this::closeConnectionsIfIdle);
+        }
+    }
+
+    private void reportSynchronisation() {
+        if (waitsForSeeds && hasStarted && keys.contact().isSynchronised()) {
+            waitsForSeeds = false;
+            post(() -> handle(new Event.Synchronised()));
         }
     }
 

@@ -333,7 +333,7 @@ public final class ClientCodec {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
                 status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);
                 status.faults().stream().map(HealthMapper::toProtobuf).forEach(content::addFaults);
-                message.setStatus(content);
+                message.setStatus(content.addAllAwaitedSeeds(status.awaitedSeeds()));
             }
         }
         return message.build();

@@ -151,11 +151,11 @@ public sealed interface Reply {
 
     record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
 
-    record Status(long id, dev.rumor.client.Status status, Optional<Health> health, List<MemberFault> faults)
+    record Status(long id, dev.rumor.client.Status status, Optional<Health> health, List<MemberFault> faults, List<String> awaitedSeeds)
             implements Reply {
 
         public Status(long id, dev.rumor.client.Status status) {
-            this(id, status, Optional.empty(), List.of());
+            this(id, status, Optional.empty(), List.of(), List.of());
         }
     }
 }

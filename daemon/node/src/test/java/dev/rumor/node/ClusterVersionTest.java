@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Versions;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.metrics.NodeMetrics;
@@ -165,6 +166,44 @@ class ClusterVersionTest {
             await().until(() -> Stream.of(first, second)
                     .allMatch(each -> each.versions().cluster().equals("0.5")));
         }
+    }
+
+    /// Accepts connections, and never answers.
+    private static ServerSocket silentSeed() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    private static void awaitVersion(String version, Rumor... members) {
+        await().until(() -> Stream.of(members).allMatch(each -> each.versions().cluster().equals(version)));
+    }
+
+    @Test
+    void aFoundedClusterIgnoresASilentSeedWithinItsLimitAndAfterRestarts() throws IOException {
+        try (ServerSocket silent = silentSeed()) {
+            String dead = "127.0.0.1:" + silent.getLocalPort();
+            Rumor first = startOnDisk(Map.of("seeds", dead, "first", "true", "max-cluster-version", "0.4"));
+            assertThat(first.versions().cluster()).isEqualTo("0.2");
+            try (Rumor second = nodes.start("second", Map.of("seeds", dead + "," + first.address()))) {
+                awaitVersion("0.4", first, second);
+                assertThat(first.awaitedSeeds()).isEmpty();
+                first.close();
+            }
+            // After the first restart, no saved entry shows that the cluster was held back.
+            startOnDisk(Map.of("seeds", dead)).close();
+            Rumor restarted = startOnDisk(Map.of("seeds", dead));
+            awaitVersion("0.5", restarted, nodes.start("third", Map.of("seeds", dead + "," + restarted.address())));
+        }
+    }
+
+    @Test
+    void aLoneNodeRisesAgainForLargeTags() throws IOException {
+        Rumor lone = startOnDisk(Map.of());
+        lone.register(ServiceDefinition.of("small", 80)).join();
+        assertThat(lone.versions().cluster()).isEqualTo("0.3");
+
+        lone.register(ServiceDefinition.of("large", 80).tags("t".repeat(3_000))).join();
+
+        assertThat(nodeFile()).contains("cluster-version=0.4\n");
     }
 
     @Test

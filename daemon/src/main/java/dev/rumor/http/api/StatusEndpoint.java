@@ -29,7 +29,7 @@ final class StatusEndpoint {
                 node -> ApiResponse.encoding(
                         (long) node.status().logs().size() * BatchStream.EVENT_BYTES,
                         () -> ApiResponse.json(JsonFormat.status(
-                                node.status(), node.versions(), Optional.of(node.health()), node.faults()))));
+                                node.status(), node.versions(), Optional.of(node.health()), node.faults(), node.awaitedSeeds()))));
     }
 
     ApiResponse members(ApiRequest request) {

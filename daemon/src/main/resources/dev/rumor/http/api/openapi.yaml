@@ -2598,6 +2598,10 @@ components:
         synchronised:
           description: Whether this node has ever had the keys of its cluster.
           type: boolean
+        awaited_seeds:
+          description: The seeds that have not answered, while this node is not synchronised. Absent if there are none.
+          type: array
+          items: { type: string }
         isolated:
           description: Whether at least half of the members are absent.
           type: boolean

@@ -23,10 +23,12 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.schema.RuleSet;
 import dev.rumor.schema.ValidationQueue;
 import dev.rumor.state.Replica;
 import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
@@ -78,6 +80,11 @@ public final class KeyValues {
         void dropped(DropReason reason, String text);
 
         Status status();
+
+        /// The seeds that have not answered since the start. Any thread can call this method.
+        default List<String> silentSeeds() {
+            return List.of();
+        }
 
         boolean isLivenessKnown();
 
@@ -204,7 +211,14 @@ public final class KeyValues {
     public Optional<NodeException> whyNotReady() {
         return Optional.of(readiness.problem())
                 .filter(problem -> !problem.isEmpty())
-                .map(problem -> new NodeException(ErrorCode.NOT_READY, problem));
+                .map(problem -> problem.equals(NodeException.NOT_SYNCHRONISED)
+                        ? NodeException.notSynchronised(node.silentSeeds())
+                        : new NodeException(ErrorCode.NOT_READY, problem));
+    }
+
+    /// The seeds whose silence keeps this node from synchronising, and from raising the cluster version.
+    public List<String> awaitedSeeds() {
+        return contact().isWaiting() ? node.silentSeeds() : List.of();
     }
 
     /// A node that waits for its cluster still knows the keys that it has written. Any thread can call this method.
@@ -389,6 +403,16 @@ public final class KeyValues {
             }
             return remains;
         });
+    }
+
+    /// Raises a lower cluster version with a record that changes no key.
+    public void raiseVersion(ClusterVersion needed, Callback<Void> callback) {
+        if (node.status().clusterVersion().isBefore(needed)) {
+            Callback<Acknowledgement> stored = Callback.of(_ -> callback.succeeded(null), callback::failed);
+            writer.append(replica.prepare(List.of(), Attributes.NONE), needed, stored);
+        } else {
+            callback.succeeded(null);
+        }
     }
 
     KeyWriter writer() {
