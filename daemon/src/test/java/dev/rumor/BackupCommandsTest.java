@@ -8,9 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +37,9 @@ class BackupCommandsTest {
 
     private Path file;
     private Rumor node;
+    private byte[] input = {};
+    private OutputStream output;
+    private boolean isTerminal;
 
     @BeforeEach
     void start() throws IOException {
@@ -49,7 +55,7 @@ class BackupCommandsTest {
     /// Returns the standard output and the standard error in the order in which a terminal shows them.
     private String offline(int expectedCode, String command) {
         ByteArrayOutputStream terminal = new ByteArrayOutputStream();
-        Stdio stdio = Stdio.of(InputStream.nullInputStream(), terminal, terminal);
+        Stdio stdio = new Stdio(new ByteArrayInputStream(input), output == null ? terminal : output, terminal, _ -> isTerminal);
         String[] arguments = Arrays.stream(command.split(" "))
                 .map(word -> word.replace("FILE", file.toString()).replace("DIR", directory.toString()))
                 .toArray(String[]::new);
@@ -177,6 +183,46 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aBackupGoesThroughStandardOutputAndInput() throws IOException {
+        run(0, "set a 1");
+        ByteArrayOutputStream pipe = new ByteArrayOutputStream();
+        output = pipe;
+        String saved = run(0, "backup -");
+        output = null;
+        run(0, "set a 2");
+
+        input = Arrays.copyOf(pipe.toByteArray(), pipe.size() - 1);
+        assertThat(run(1, "restore - --prefix a --yes")).contains("standard input is damaged or incomplete");
+        assertThat(run(0, "get a")).isEqualTo("2");
+        assertThat(offline(1, "restore - --data-dir DIR/it's")).contains("damaged or incomplete");
+        assertThat(directory.resolve("it's")).isEmptyDirectory();
+
+        input = pipe.toByteArray();
+        assertThat(saved).contains("SHA-256 " + offline(0, "restore - --dry-run").substring(0, 64));
+        assertThat(run(2, "restore - --prefix a")).contains("use --yes");
+        run(0, "restore - --prefix a --yes");
+        assertThat(run(0, "get a")).isEqualTo("1");
+        assertThat(offline(0, "restore - --data-dir DIR/it's --name n2"))
+                .contains("rumor daemon --name n2 --data-dir '" + directory + "/it'\\''s' --cluster restored-");
+        node = nodes.start("n2", Map.of("ephemeral", "false", "data-dir", directory + "/it's"));
+        assertThat(run(0, "get a")).isEqualTo("1");
+    }
+
+    @Test
+    void aClosedPipeAndATerminalAreErrors() throws IOException {
+        Pipe pipe = Pipe.open();
+        pipe.source().close();
+        try (OutputStream unread = Channels.newOutputStream(pipe.sink())) {
+            output = unread;
+            assertThat(run(1, "backup -")).contains("cannot write to standard output");
+        }
+        output = null;
+        isTerminal = true;
+        assertThat(run(2, "backup -")).contains("standard output is a terminal");
+        assertThat(offline(2, "restore - --dry-run")).contains("standard input is a terminal");
+    }
+
+    @Test
     void wrongOptionsAreNamed() {
         assertThat(offline(2, "restore FILE")).contains("needs --data-dir", "--prefix", "--dry-run");
         assertThat(offline(2, "restore FILE --data-dir DIR --prefix a")).contains("cannot be combined");
@@ -184,7 +230,8 @@ class BackupCommandsTest {
         assertThat(offline(2, "restore FILE --data-dir DIR --name a/b")).contains("--name", "a/b");
         assertThat(offline(2, "restore FILE --data-dir=")).contains("must be a path");
         assertThat(run(2, "restore FILE --prefix= --prune --yes")).contains("not empty");
-        assertThat(run(2, "backup -")).contains("must be a path");
+        assertThat(run(2, "backup - --json")).contains("--json needs a file");
+        assertThat(offline(2, "restore FILE --data-dir -")).contains("must be a path");
         assertThat(offline(1, "restore FILE --dry-run")).contains("does not exist");
         assertThat(offline(1, "restore DIR --dry-run")).contains("is not a regular file");
     }

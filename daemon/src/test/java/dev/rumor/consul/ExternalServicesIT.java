@@ -11,6 +11,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.AgentClient.Answer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +119,7 @@ class ExternalServicesIT {
         restarted.put(DEREGISTER, "{'Node':'db'}");
         assertThat(restarted.get(HEALTH).json()).isEmpty();
 
-        new BackupFiles(() -> "n3").restore(Path.of(backup), directory.resolve("n3"), "n3", false, (_, _) -> {});
+        new BackupFiles(() -> "n3", InputStream.nullInputStream()).restore(Path.of(backup), directory.resolve("n3"), "n3", false, (_, _) -> {});
         assertThat(start("n3").get(HEALTH).each("/Service/Port")).containsExactly("5432");
     }
 

@@ -9,6 +9,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -52,8 +53,8 @@ public final class BackupCommand implements Callable<Integer> {
     CommandSpec spec() {
         return node.addTo(new CommandBuilder("backup", this, DESCRIPTION)
                 .parameter(
-                        CommandBuilder.positional(0, "FILE", true, "The file to create."),
-                        BackupText::parsePath,
+                        CommandBuilder.positional(0, "FILE", true, "The file to create, or - for standard output."),
+                        BackupText::parseFile,
                         path -> file = path)
                 .flag("--force", "Replace an existing file, when the new backup is complete.", on -> force = on)
                 .flag("--json", "Print JSON.", on -> json = on));
@@ -61,6 +62,32 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return file.equals(BackupContent.STREAM) ? saveToOutput() : saveToFile();
+    }
+
+    /// Unlike other commands, this one fails if the reader closes the pipe, because a part of a backup is useless.
+    private int saveToOutput() {
+        if (json || stdio.printsToTerminal()) {
+            return stdio.printUsageError(
+                    "rumor backup",
+                    json
+                            ? "--json needs a file, because the backup uses standard output"
+                            : "standard output is a terminal; redirect it, and omit -t in docker and kubectl");
+        }
+        BackupSummary backup;
+        try {
+            backup = download(stdio.rawOut());
+            stdio.rawOut().flush();
+        } catch (IOException e) {
+            throw RumorException.failed("cannot write to standard output: " + reason(e));
+        }
+        stdio.printError("saved " + BackupText.content(backup) + " of " + BackupText.source(backup) + ", SHA-256 "
+                + backup.sha256());
+        BackupText.warnIfOutOfContact(backup, stdio);
+        return ExitCode.DONE.number();
+    }
+
+    private int saveToFile() {
         BackupSummary backup;
         try {
             backup = save();
@@ -112,12 +139,17 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private BackupSummary download(Path partial) throws IOException {
-        try (RumorClient client = node.connect();
-                FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE);
-                Progress progress = new Progress(stdio, "entries", "saved", false)) {
-            BackupSummary backup = client.backup(Channels.newOutputStream(channel), progress::advance);
+        try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+            BackupSummary backup = download(Channels.newOutputStream(channel));
             channel.force(true);
             return backup;
+        }
+    }
+
+    private BackupSummary download(OutputStream target) throws IOException {
+        try (RumorClient client = node.connect();
+                Progress progress = new Progress(stdio, "entries", "saved", false)) {
+            return client.backup(target, progress::advance);
         }
     }
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface BackupContent {
 
+    /// In place of a file, this path selects standard input or output.
+    Path STREAM = Path.of("-");
+
     /// Receives the progress.
     interface Steps {
         void advance(long entries, long bytes);
@@ -22,7 +25,8 @@ public interface BackupContent {
 
     /// @param whileUpValues the number of values that have ended with their members
     /// @param abortedRollouts the ids of the rollouts that were open
-    record Restored(BackupSummary backup, long whileUpValues, List<String> abortedRollouts) {}
+    /// @param cluster a new name for the cluster; empty in a dry run
+    record Restored(BackupSummary backup, long whileUpValues, List<String> abortedRollouts, String cluster) {}
 
     /// Returns the name that a daemon would use.
     ///
@@ -30,7 +34,7 @@ public interface BackupContent {
     /// @throws IllegalArgumentException with a message for the user if the name is invalid
     String nodeName(String chosen);
 
-    /// Checks the whole file, and passes each value in the order of the keys.
+    /// Checks the whole file, and passes each value in the order of the keys. The values count only if it returns.
     BackupSummary read(Path file, Consumer<Value> values, Steps steps);
 
     /// Creates the data directory of the first node of a new cluster.

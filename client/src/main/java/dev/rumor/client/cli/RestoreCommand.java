@@ -29,7 +29,8 @@ public final class RestoreCommand implements Callable<Integer> {
         "",
         "With --data-dir, the command needs no daemon, and creates the data directory of the first node of a new "
                 + "cluster, with the keys, their history and the rollouts. The other nodes start empty, and copy the "
-                + "keys. Open rollouts are aborted.",
+                + "keys. Open rollouts are aborted. The printed start command has a new cluster name, which keeps old "
+                + "hosts out.",
         "",
         "With --prefix, it prints the differences, asks for confirmation, and writes the values of the backup like "
                 + "'rumor import'. Keys that the backup lacks remain, unless you add --prune.",
@@ -70,8 +71,8 @@ public final class RestoreCommand implements Callable<Integer> {
     private CommandBuilder options() {
         return new CommandBuilder("restore", this, DESCRIPTION)
                 .parameter(
-                        CommandBuilder.positional(0, "FILE", true, "A file of 'rumor backup'."),
-                        BackupText::parsePath,
+                        CommandBuilder.positional(0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
+                        BackupText::parseFile,
                         path -> file = path)
                 .option(
                         named("--data-dir", "DIR", "Create this data directory. It must be new or empty."),
@@ -119,6 +120,9 @@ public final class RestoreCommand implements Callable<Integer> {
         require(directory != null || !has("--name"), "--name needs --data-dir");
         OF_PREFIX.forEach(option -> require(prefix != null || !has(option), option + " needs --prefix"));
         require(prune || !force, "--force needs --prune");
+        require(
+                !file.equals(BackupContent.STREAM) || !stdio.readsFromTerminal(),
+                "standard input is a terminal; redirect a backup to it, and omit -t in docker and kubectl");
         if (prefix != null) {
             require(!prune || !prefix.isEmpty(), "--prune needs a --prefix that is not empty");
             require(yes || dryRun || stdio.isInteractive(), "not a terminal; use --yes to confirm, or --dry-run");
@@ -159,8 +163,11 @@ public final class RestoreCommand implements Callable<Integer> {
         BackupSummary backup = restored.backup();
         BackupText.warnIfOutOfContact(backup, stdio);
         if (json) {
-            JsonObject result = BackupText.json(backup)
-                    .put("name", chosen)
+            JsonObject result = BackupText.json(backup);
+            if (!dryRun) {
+                result.put("cluster", restored.cluster());
+            }
+            result.put("name", chosen)
                     .put("skipped", restored.whileUpValues())
                     .put("aborted", restored.abortedRollouts());
             stdio.out().println(result);
@@ -176,8 +183,9 @@ public final class RestoreCommand implements Callable<Integer> {
             stdio.printError((dryRun ? "would abort" : "aborted") + " the open rollout " + id);
         }
         if (!dryRun) {
-            stdio.printError("start the node " + chosen + " with --data-dir " + path
-                    + ", and the other nodes with empty directories");
+            stdio.printError("start this node first: rumor daemon --name " + chosen + " --data-dir "
+                    + BackupText.quote(path) + " --cluster " + restored.cluster());
+            stdio.printError("start the others with empty directories, the same --cluster, and this node in --seeds");
         }
     }
 }

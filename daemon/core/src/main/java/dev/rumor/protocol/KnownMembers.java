@@ -48,6 +48,14 @@ public final class KnownMembers {
                 .toList();
     }
 
+    /// Whether a member with another name than this node runs an earlier release.
+    public boolean hasOtherMemberBefore(ClusterVersion release) {
+        return membership.others().stream()
+                .map(Member::software)
+                .distinct()
+                .anyMatch(software -> ClusterVersion.supportedBy(software).isBefore(release));
+    }
+
     /// Whether the list has no member with another name than this node.
     public boolean isAlone() {
         return membership.all().stream().allMatch(each -> each.name().equals(self().name()));

@@ -15,17 +15,17 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.storage.DataDirectory;
 import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a backup file with the memory for one block. Each failure is a [RumorException].
 final class BackupFile {
@@ -44,31 +44,40 @@ final class BackupFile {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path path;
+    private final @Nullable InputStream standardInput;
     private final BackupContent.Steps steps;
 
     BackupFile(Path path, BackupContent.Steps steps) {
         this.path = path;
+        this.standardInput = null;
         this.steps = steps;
     }
 
-    /// Verifies the checksum before it decodes anything, and again afterwards, because the file can change.
+    BackupFile(InputStream standardInput, BackupContent.Steps steps) {
+        this.path = BackupContent.STREAM;
+        this.standardInput = standardInput;
+        this.steps = steps;
+    }
+
+    /// Whether it can be read only once. A container may have no room for a temporary copy.
+    boolean isStream() {
+        return standardInput != null;
+    }
+
+    /// Verifies the checksum of a file before it decodes anything, and again afterwards, because the file can change.
     BackupSummary read(Visitor visitor) {
         try {
-            if (Files.exists(path) && !Files.isRegularFile(path)) {
-                throw refused("is not a regular file");
+            if (standardInput != null) {
+                return decode(standardInput, visitor);
+            } else if (Files.exists(path) && !Files.isRegularFile(path)) {
+                throw refused("is not a regular file; '-' reads standard input");
             }
-            long size = Files.size(path);
-            try (Input input = new Input(size)) {
-                input.skipBlocks();
+            try (Input input = new Input(Files.newInputStream(path))) {
                 input.verify();
             }
-            try (Input input = new Input(size)) {
-                return decode(input, visitor);
-            }
+            return decode(Files.newInputStream(path), visitor);
         } catch (NoSuchFileException missing) {
             throw refused("does not exist");
-        } catch (EOFException shorter) {
-            throw damaged();
         } catch (IOException e) {
             throw refused("cannot be read: " + DataDirectory.reason(e));
         } catch (InvalidStateException e) {
@@ -76,7 +85,22 @@ final class BackupFile {
         }
     }
 
-    private BackupSummary decode(Input input, Visitor visitor) throws IOException, InvalidStateException {
+    private BackupSummary decode(InputStream source, Visitor visitor) throws IOException, InvalidStateException {
+        try (Input input = new Input(source)) {
+            BackupFormat.Totals totals = new BackupFormat.Totals();
+            Header header;
+            try {
+                header = decodeBlocks(input, visitor, totals);
+            } catch (InvalidStateException | RuntimeException failure) {
+                input.verify(); // damage can cause any failure, and is the better explanation
+                throw failure;
+            }
+            String sha256 = input.verify();
+            return totals.summary(header, input.size, sha256);
+        }
+    }
+
+    private Header decodeBlocks(Input input, Visitor visitor, BackupFormat.Totals totals) throws IOException, InvalidStateException {
         int version = input.read(1)[0] & 0xff;
         if (version != BackupFormat.VERSION) {
             throw needsNewerRelease("the format " + version + ", and this release reads " + BackupFormat.VERSION);
@@ -84,7 +108,6 @@ final class BackupFile {
         Block block = input.nextBlock();
         Header header = BackupFormat.decodeHeader(block.expect(BackupFormat.HEADER));
         visitor.header(header);
-        BackupFormat.Totals totals = new BackupFormat.Totals();
         String previous = "";
         for (block = input.nextBlock(); block.kind() == BackupFormat.ENTRY; block = input.nextBlock()) {
             KeyEntry entry = BackupFormat.decodeEntry(block.content());
@@ -100,8 +123,8 @@ final class BackupFile {
             visitor.write(write);
         }
         visitor.end(BackupFormat.decodeEnd(block.expect(BackupFormat.END)));
-        require(input.remaining == 0, "data follows its last block");
-        return totals.summary(header, input.size, input.verify());
+        require(input.readAtMost(1).length == 0, "data follows its last block");
+        return header;
     }
 
     private static void require(boolean condition, String problem) throws InvalidStateException {
@@ -111,7 +134,7 @@ final class BackupFile {
     }
 
     private RumorException refused(String problem) {
-        return RumorException.failed(path + " " + problem);
+        return RumorException.failed((isStream() ? "standard input" : path) + " " + problem);
     }
 
     private RumorException damaged() {
@@ -134,20 +157,15 @@ final class BackupFile {
 
         private final MessageDigest ofBlocks = Sha256.newDigest();
         private final MessageDigest ofFile = Sha256.newDigest();
-        private final DataInputStream stream;
-        private final long size;
+        private final PushbackInputStream stream;
 
-        /// The bytes before the checksum that were not read yet.
-        private long remaining;
+        /// The bytes that were read so far.
+        private long size;
 
-        Input(long size) throws IOException {
-            this.size = size;
-            this.remaining = size - CHECKSUM_BYTES - MAGIC.length;
-            this.stream = new DataInputStream(new DigestInputStream(
-                    new DigestInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES), ofFile),
-                    ofBlocks));
+        Input(InputStream source) throws IOException {
+            this.stream = new PushbackInputStream(new BufferedInputStream(source, BUFFER_BYTES), CHECKSUM_BYTES);
             try {
-                checkStart(stream.readNBytes(MAGIC.length));
+                checkStart(digested(stream.readNBytes(MAGIC.length)));
             } catch (IOException | RuntimeException e) {
                 stream.close();
                 throw e;
@@ -160,22 +178,28 @@ final class BackupFile {
             } else if (!Arrays.equals(start, Arrays.copyOf(MAGIC, start.length))) {
                 throw refused("is not a file of 'rumor backup', or its first bytes are damaged;"
                         + " 'rumor import' reads the output of 'rumor export'");
-            } else if (remaining <= 0) {
-                throw damaged();
             }
         }
 
-        void skipBlocks() throws IOException, InvalidStateException {
-            while (remaining > 0) {
-                steps.advance(0, read((int) Math.min(remaining, BUFFER_BYTES)).length);
-            }
+        private byte[] digested(byte[] bytes) {
+            ofBlocks.update(bytes);
+            ofFile.update(bytes);
+            size += bytes.length;
+            return bytes;
+        }
+
+        /// Leaves the last bytes of the input unread, because they are the checksum.
+        byte[] readAtMost(int count) throws IOException {
+            byte[] bytes = new byte[count + CHECKSUM_BYTES];
+            int available = stream.readNBytes(bytes, 0, bytes.length);
+            int length = Math.max(0, available - CHECKSUM_BYTES);
+            stream.unread(bytes, length, available - length);
+            return digested(Arrays.copyOf(bytes, length));
         }
 
         byte[] read(int count) throws IOException, InvalidStateException {
-            require(count <= remaining, "it ends before its last block");
-            byte[] bytes = new byte[count];
-            stream.readFully(bytes);
-            remaining -= count;
+            byte[] bytes = readAtMost(count);
+            require(bytes.length == count, "it ends before its last block");
             return bytes;
         }
 
@@ -199,9 +223,12 @@ final class BackupFile {
             }
         }
 
-        /// Returns the SHA-256 of the whole file.
+        /// Skips the remaining blocks, and returns the SHA-256 of the whole file.
         String verify() throws IOException {
-            if (!Arrays.equals(ofBlocks.digest(), stream.readNBytes(CHECKSUM_BYTES + 1))) {
+            for (byte[] part = readAtMost(BUFFER_BYTES); part.length > 0; part = readAtMost(BUFFER_BYTES)) {
+                steps.advance(0, part.length);
+            }
+            if (!Arrays.equals(ofBlocks.digest(), digested(stream.readNBytes(CHECKSUM_BYTES + 1)))) {
                 throw damaged();
             }
             return HexFormat.of().formatHex(ofFile.digest());

@@ -5,6 +5,7 @@ import dev.rumor.client.cli.BackupContent;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Gives `rumor restore` the content of a backup file.
-public record BackupFiles(Supplier<String> defaultName) implements BackupContent {
+public record BackupFiles(Supplier<String> defaultName, InputStream standardInput) implements BackupContent {
 
     @Override
     public String nodeName(String chosen) {
@@ -24,7 +25,7 @@ public record BackupFiles(Supplier<String> defaultName) implements BackupContent
 
     @Override
     public BackupSummary read(Path file, Consumer<Value> values, Steps steps) {
-        return new BackupFile(file, steps).read(new BackupFile.Visitor() {
+        return open(file, steps).read(new BackupFile.Visitor() {
             @Override
             public void entry(KeyEntry entry) {
                 if (entry.isForClients()) {
@@ -32,6 +33,10 @@ public record BackupFiles(Supplier<String> defaultName) implements BackupContent
                 }
             }
         });
+    }
+
+    private BackupFile open(Path file, Steps steps) {
+        return file.equals(STREAM) ? new BackupFile(standardInput, steps) : new BackupFile(file, steps);
     }
 
     private static Value toValue(KeyEntry entry) {
@@ -44,6 +49,6 @@ public record BackupFiles(Supplier<String> defaultName) implements BackupContent
 
     @Override
     public Restored restore(Path file, Path directory, String name, boolean isDryRun, Steps steps) {
-        return new RestoredDirectory(directory).restore(new BackupFile(file, steps), name, isDryRun);
+        return new RestoredDirectory(directory).restore(open(file, steps), name, isDryRun);
     }
 }

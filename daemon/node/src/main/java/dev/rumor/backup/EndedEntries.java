@@ -38,7 +38,7 @@ final class EndedEntries implements BackupFile.Visitor {
         return List.copyOf(openRollouts);
     }
 
-    BackupContent.Restored result(BackupSummary summary) {
-        return new BackupContent.Restored(summary, whileUpValues, openRollouts());
+    BackupContent.Restored result(BackupSummary summary, String cluster) {
+        return new BackupContent.Restored(summary, whileUpValues, openRollouts(), cluster);
     }
 }

@@ -8,6 +8,7 @@ import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
+import dev.rumor.storage.RestoreMark;
 import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,9 +41,12 @@ final class RestoredDirectory {
     BackupContent.Restored restore(BackupFile file, String name, boolean isDryRun) {
         try {
             requireEmpty();
+            if (file.isStream() && !isDryRun) {
+                return create(file, name);
+            }
             EndedEntries checked = new EndedEntries();
             BackupSummary summary = file.read(checked);
-            return isDryRun ? checked.result(summary) : create(file, name);
+            return isDryRun ? checked.result(summary, "") : create(file, name);
         } catch (IOException | StoreException e) {
             String reason = e instanceof IOException error ? DataDirectory.reason(error) : e.getMessage();
             throw RumorException.failed("cannot restore into " + path + ": " + reason);
@@ -75,7 +79,7 @@ final class RestoredDirectory {
         try (DataDirectory directory = DataDirectory.open(unfinished, name)) {
             try {
                 result = fill(directory, file);
-                for (String each : List.of(SqliteRowStore.NAME, NODE_FILE)) {
+                for (String each : List.of(SqliteRowStore.NAME, RestoreMark.FILE, NODE_FILE)) {
                     Files.move(unfinished.resolve(each), path.resolve(each));
                     Disk.of(path).sync();
                 }
@@ -96,7 +100,10 @@ final class RestoredDirectory {
             DirectoryFormat format = new DirectoryFormat(directory.disk());
             format.load(store.neededVersion());
             format.switchToStore();
-            return store.ended().result(summary);
+            // The clock of a spare host can be behind.
+            long millis = Math.max(System.currentTimeMillis(), summary.time().toEpochMilli() + 1);
+            new RestoreMark(millis, null).write(directory.path());
+            return store.ended().result(summary, RestoreMark.name(millis));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.IpNetwork;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
+import dev.rumor.storage.RestoreMark;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +65,14 @@ public final class NodeSettings {
             "first",
             "Start a new cluster without waiting for the --seeds. Otherwise, a new node answers questions about keys"
                     + " only after it has reached its cluster."));
+
+    public static final Setting<String> MERGE_RESTORED = NETWORK.add(Setting.of(
+            "merge-restored",
+            "NAME",
+            "",
+            RestoreMark::parseName,
+            "Let the cluster of this restore merge with another one, such as its original. The log of a refused node"
+                    + " has the name."));
 
     public static final Setting<Path> SECRET_FILE = NETWORK.add(Setting.of(
             "secret-file",

@@ -162,6 +162,7 @@ final class StartedNode {
                         adjust.apply(config.settings(bound)), randomGenerator(), signatures, MemberDetails.of(config)));
         return TcpHost.start(
                 options,
+                config.find(NodeSettings.MERGE_RESTORED).orElse(""),
                 new ServiceEngine.Options(
                         config.dataDir(),
                         config.get(NodeSettings.TAG),

@@ -5,6 +5,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.security.Identity;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.Framing;
+import dev.rumor.wire.Lineage;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 
@@ -37,6 +38,9 @@ final class PeerConnection {
 
     /// The member that the peer has named in its last frame of the handshake, or null.
     Origin expectedByPeer;
+
+    /// What the peer has stated in its last frame of the handshake, or null. See [RestoreCheck].
+    Lineage lineage;
 
     /// Whether the peer has requested an [AddressProbe].
     boolean isProbed;
@@ -100,6 +104,10 @@ final class PeerConnection {
     /// Whether this node has dialled, and has neither accepted nor closed the connection.
     boolean isUndecidedDial() {
         return target != null && !isAccepted() && !isClosing();
+    }
+
+    boolean isSeedDial() {
+        return target != null && expected == null;
     }
 
     void dataReceived() {

@@ -3,7 +3,7 @@ package dev.rumor.tcp;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Backpressure;
-import dev.rumor.wire.ExpectedMember;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.RunsFrame;
 import io.netty.buffer.ByteBuf;
@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /// The open connections to peers. Sends messages to one or several of them, and encodes each message only once.
 final class PeerConnections {
@@ -28,14 +29,16 @@ final class PeerConnections {
     private final NodeObserver observer;
     private final CrossZoneBytes zones;
     private final Backpressure backpressure;
+    private final Function<PeerConnection, HandshakeFields> handshake;
     private final ConnectionLimits limits;
     private final Map<Long, PeerConnection> connections = new HashMap<>();
     private long lastNumber;
 
-    PeerConnections(Channels channels, NodeObserver observer, CrossZoneBytes zones, Backpressure backpressure) {
+    PeerConnections(Channels channels, NodeObserver observer, CrossZoneBytes zones, Backpressure backpressure, Function<PeerConnection, HandshakeFields> handshake) {
         this.channels = channels;
         this.observer = observer;
         this.zones = zones;
+        this.handshake = handshake;
         this.backpressure = backpressure;
         this.limits = new ConnectionLimits(MAX_PEERS, ConnectionLimits.maxBufferedBytes(), channels.drops());
     }
@@ -81,8 +84,8 @@ final class PeerConnections {
             return;
         }
         PeerConnection first = receivers.getFirst();
-        ByteBuf frame = receivers.size() == 1 && !first.isAccepted() && first.expected != null
-                ? Unpooled.wrappedBuffer(ExpectedMember.encode(message, first.expected))
+        ByteBuf frame = receivers.size() == 1 && !first.isAccepted()
+                ? Unpooled.wrappedBuffer(handshake.apply(first).encode(message))
                 : encode(message, first.channel.alloc());
         int bytes = frame.readableBytes();
         observer.messageSent(message, bytes, receivers.size());

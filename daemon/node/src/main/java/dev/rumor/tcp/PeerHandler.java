@@ -5,9 +5,9 @@ import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.Format1Stream;
 import dev.rumor.wire.Framing;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.RecordCodec;
@@ -58,7 +58,9 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 verifyHashes(runs);
             }
             if (!connection.isAccepted()) {
-                connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
+                HandshakeFields fields = HandshakeFields.decode(frame.nioBuffer());
+                connection.expectedByPeer = fields.expected();
+                connection.lineage = fields.lineage();
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
             // The time limit schedules a resume. During the handshake, this would end the pause below too early.

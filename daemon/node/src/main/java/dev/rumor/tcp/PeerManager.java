@@ -14,7 +14,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.wire.ExpectedMember;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.PeerCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -144,6 +145,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             return;
         }
         connection.accept(effect.name());
+        host.knownMembers().ifPresent(known -> followLineage(connection, known));
         if (connection.framing().isPaused()) {
             host.post(() -> resume(connection));
         }
@@ -155,6 +157,18 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         if (connection.target != null) {
             identified(connection.target, effect.name());
             dialer.handshakeCompleted(connection.target);
+        }
+    }
+
+    /// The other connections of a free node have passed the [RestoreCheck] only because it was free.
+    private void followLineage(PeerConnection connection, KnownMembers known) {
+        if (!connection.isClosing() && host.lineage().linked(known, connection.lineage)) {
+            long chosen = RestoreCheck.restoredMillis(connection.lineage);
+            for (PeerConnection other : connections.all()) {
+                if (RestoreCheck.restoredMillis(other.lineage) != chosen) {
+                    close(other, "this node has joined the cluster of " + connection.member());
+                }
+            }
         }
     }
 
@@ -252,7 +266,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
-            if (!admit(connection, message) || !admitVisitor(connection, message)) {
+            if (!admit(connection, message) || !admitLineage(connection, message) || !admitVisitor(connection, message)) {
                 return;
             }
         }
@@ -316,13 +330,69 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
                 String why = "'" + caller.name() + "' belongs to another cluster, whose member '" + expected.name()
                         + "' had this address";
                 warnings.log("refused a connection: " + why + "; to join that cluster, use --seeds");
-                connections.send(
-                        List.of(connection.number),
-                        new Message.Refusal(Message.Refusal.Reason.WRONG_CLUSTER, why, options.name()));
-                close(connection, why);
+                refuseCluster(connection, why);
             }
         }
         return !connection.isClosing();
+    }
+
+    private void refuseCluster(PeerConnection connection, String why) {
+        connections.send(
+                List.of(connection.number),
+                new Message.Refusal(Message.Refusal.Reason.WRONG_CLUSTER, why, options.name()));
+        close(connection, why);
+    }
+
+    private Optional<RestoreCheck> restoreCheck() {
+        return host.knownMembers()
+                .map(known -> new RestoreCheck(options.cluster(), host.lineage().current(known), known::contains));
+    }
+
+    HandshakeFields handshakeFields(PeerConnection connection) {
+        Optional<RestoreCheck> check = restoreCheck();
+        boolean avoids = connection.isSeedDial() && check.filter(RestoreCheck::avoidsSeeds).isPresent();
+        return new HandshakeFields(
+                avoids ? HandshakeFields.NO_MEMBER : connection.expected,
+                check.map(RestoreCheck::own).orElse(null));
+    }
+
+    /// Applies the [RestoreCheck] to a message of the handshake. Returns false if it has closed the connection.
+    private boolean admitLineage(PeerConnection connection, Message message) {
+        switch (message) {
+            case Message.Hello hello -> checkLineage(connection, hello.cluster(), hello.origin());
+            case Message.DirectoryQuery query -> checkLineage(connection, query.cluster(), query.origin());
+            case Message.Refusal refusal when connection.isSeedDial() && connection.lineage == null ->
+                explainOlderSeed(connection, refusal);
+            default -> {}
+        }
+        return !connection.isClosing();
+    }
+
+    /// The core refuses another cluster name with a better reason.
+    private void checkLineage(PeerConnection connection, String cluster, Origin origin) {
+        var peer = new RestoreCheck.Peer(origin, connection.lineage, connection.target == null, connection.expected);
+        RestoreCheck check = restoreCheck().orElse(null);
+        if (check == null || !cluster.equals(options.cluster()) || check.allows(peer)) {
+            return;
+        }
+        if (host.lineage().isSearching()) {
+            close(connection, "this node does not know its cluster yet");
+            return;
+        }
+        String why = check.explain(options.name(), origin.name(), connection.lineage);
+        warnings.log("refused a connection: " + why);
+        refuseCluster(connection, why);
+    }
+
+    /// The text of such a refusal is about [HandshakeFields#NO_MEMBER].
+    private void explainOlderSeed(PeerConnection connection, Message.Refusal refusal) {
+        if (refusal.reason() == Message.Refusal.Reason.WRONG_CLUSTER) {
+            restoreCheck().filter(RestoreCheck::avoidsSeeds).ifPresent(check -> {
+                String why = check.explain(options.name(), refusal.name(), null);
+                warnings.log("not joining the seed " + connection + ": " + why);
+                close(connection, why);
+            });
+        }
     }
 
     /// Applies the limit of [SeedVisitors]. Returns false if it has closed the connection.
@@ -357,7 +427,8 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         // Unlike a hello message, a query does not replace the existing connection.
         Message query = new Message.DirectoryQuery(options.cluster(), Message.PROTOCOL, known.self());
         Runnable answer = () -> connections.send(List.of(peer.number), AddressCheck.TRIED);
-        new AddressProbe(channels, peer, ExpectedMember.encode(query, member.origin()), answer)
+        byte[] frame = new HandshakeFields(member.origin(), host.lineage().current(known)).encode(query);
+        new AddressProbe(channels, peer, frame, answer)
                 .start(addresses, host::post);
     }
 

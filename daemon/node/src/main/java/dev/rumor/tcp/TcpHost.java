@@ -45,6 +45,7 @@ import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DiskTask;
 import dev.rumor.storage.log.Store;
 import dev.rumor.wire.Backpressure;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.RunCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -136,6 +137,7 @@ public final class TcpHost implements NodeLoop {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private ProtocolNode node;
     private SavedIdentity identity;
+    private OwnLineage lineage;
     private LocalRollouts rollouts;
     private KeyValues keys;
     private NodeRequests api;
@@ -204,7 +206,7 @@ public final class TcpHost implements NodeLoop {
                 MAX_BACKLOG_BYTES,
                 this::post);
         CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
-        this.peerConnections = new PeerConnections(channels, options.observer(), zones, backpressure);
+        this.peerConnections = new PeerConnections(channels, options.observer(), zones, backpressure, this::handshakeFields);
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
@@ -220,11 +222,13 @@ public final class TcpHost implements NodeLoop {
     ///
     /// @throws IOException with a sentence for the user if the host cannot listen on the address
     public static TcpHost start(Options options) throws IOException {
-        return start(options, ServiceEngine.Options.DEFAULT);
+        return start(options, "", ServiceEngine.Options.DEFAULT);
     }
 
     /// Like [#start(Options)], with settings for services.
-    public static TcpHost start(Options options, ServiceEngine.Options services) throws IOException {
+    ///
+    /// @param mergedRestore the setting `merge-restored`, or an empty string
+    public static TcpHost start(Options options, String mergedRestore, ServiceEngine.Options services) throws IOException {
         EventLoops loops = EventLoops.acquire();
         TcpHost host = new TcpHost(options, loops);
         try {
@@ -237,6 +241,7 @@ public final class TcpHost implements NodeLoop {
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
                     options.keys(), started, host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+            host.lineage = new OwnLineage(options.keys().history().directory(), mergedRestore, host.keys, host.log);
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
             host.api = new NodeRequests(
                     host,
@@ -370,6 +375,7 @@ public final class TcpHost implements NodeLoop {
             handle(lastDiskChange);
         }
         identity.loaded().ifPresent(this::handle);
+        knownMembers().ifPresent(lineage::start);
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
@@ -796,6 +802,14 @@ public final class TcpHost implements NodeLoop {
 
     Optional<KnownMembers> knownMembers() {
         return node.knownMembers();
+    }
+
+    OwnLineage lineage() {
+        return lineage;
+    }
+
+    private HandshakeFields handshakeFields(PeerConnection connection) {
+        return peers.handshakeFields(connection);
     }
 
     boolean isClusterOverloaded() {

@@ -24,6 +24,8 @@ import dev.rumor.state.history.Revision;
 import dev.rumor.state.map.ForgottenOrigins;
 import dev.rumor.state.map.LostRecords;
 import dev.rumor.state.map.MapProgress;
+import dev.rumor.state.store.MemoryRowStore;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +120,10 @@ class BackupFileTest {
                 .isInstanceOf(RumorException.class)
                 .hasMessageFindingMatch(pattern);
         assertThat(target).doesNotExist();
+        BackupFile stream = new BackupFile(new ByteArrayInputStream(bytes), BackupNodes.NO_PROGRESS);
+        assertThatThrownBy(() -> stream.read(new RestoredStore(new MemoryRowStore(), 1)))
+                .isInstanceOf(RumorException.class)
+                .hasMessageFindingMatch("^standard input .*" + pattern);
     }
 
     private static byte[] withNewChecksum(byte[] bytes) {

@@ -31,6 +31,7 @@ import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.RestoreMark;
 import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -277,7 +278,7 @@ class RestoredClusterTest extends BackupNodes {
         assertThatThrownBy(() -> restore(file, "n1")).hasMessageContaining("it contains 'notes.txt'");
         Files.delete(other);
         restore(file, "n1");
-        assertThat(target.toFile().list()).containsExactlyInAnyOrder("lost+found", "node", SqliteRowStore.NAME);
+        assertThat(target.toFile().list()).containsExactlyInAnyOrder("lost+found", "node", RestoreMark.FILE, SqliteRowStore.NAME);
         assertThatThrownBy(() -> restore(file, "n1")).hasMessageContaining("it has the data of a node");
     }
 

@@ -201,7 +201,7 @@ class ClusterVersionTest {
         lone.register(ServiceDefinition.of("small", 80)).join();
         assertThat(lone.versions().cluster()).isEqualTo("0.3");
 
-        lone.register(ServiceDefinition.of("large", 80).tags("t".repeat(3_000))).join();
+        lone.register(ServiceDefinition.of("large", 80).withTags(List.of("t".repeat(3_000)))).join();
 
         assertThat(nodeFile()).contains("cluster-version=0.4\n");
     }

@@ -8,8 +8,8 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.Framing;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.PeerCodec;
 import java.io.DataInputStream;
@@ -109,7 +109,7 @@ class ReusedAddressTest {
                 try (Socket socket = server.accept()) {
                     DataInputStream input = new DataInputStream(socket.getInputStream());
                     input.skipNBytes(Framing.PREFACE_BYTES);
-                    Origin expected = ExpectedMember.decode(ByteBuffer.wrap(input.readNBytes(input.readInt())));
+                    Origin expected = HandshakeFields.decode(ByteBuffer.wrap(input.readNBytes(input.readInt()))).expected();
                     assertThat(expected.name()).isEqualTo("n2");
                     socket.getOutputStream().write(PeerCodec.encode(answer));
                     assertThat(input.read()).isEqualTo(-1);

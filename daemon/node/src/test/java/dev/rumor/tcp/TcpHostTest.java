@@ -18,7 +18,7 @@ import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.log.MemoryStore;
-import dev.rumor.wire.ExpectedMember;
+import dev.rumor.wire.HandshakeFields;
 import dev.rumor.wire.PeerCodec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -162,7 +162,7 @@ class TcpHostTest extends LinkedHostContract {
                 greet(host, PeerCodec.encode(HELLO), sockets);
             }
             assertThat(host.dropCount(DropReason.TOO_MANY_PEERS)).isEqualTo(1);
-            greet(host, ExpectedMember.encode(HELLO, new Origin("test", 1)), sockets);
+            greet(host, new HandshakeFields(new Origin("test", 1), null).encode(HELLO), sockets);
             assertThat(host.dropCount(DropReason.TOO_MANY_PEERS)).isEqualTo(1);
         } finally {
             for (Socket each : sockets) {

@@ -94,6 +94,11 @@ public final class Stdio {
         return terminalCheck.test(2) && !(writesOutput && terminalCheck.test(1));
     }
 
+    /// Whether standard input is a terminal.
+    public boolean readsFromTerminal() {
+        return terminalCheck.test(0);
+    }
+
     /// Whether standard output is a terminal.
     public boolean printsToTerminal() {
         return terminalCheck.test(1);

@@ -98,6 +98,11 @@ public final class Contact {
         return state == State.SYNCHRONISED;
     }
 
+    /// Whether the keys come from a backup, and the node knew no other member at its start.
+    public boolean isRestored() {
+        return isRestored;
+    }
+
     /// Whether the node still needs the keys of its cluster.
     public boolean isWaiting() {
         return state == State.WAITING || state == State.LOST;
