@@ -83,7 +83,9 @@ public final class Main implements Runnable {
         ClientCommands.of(stdio).forEach((name, command) -> {
             commands.put(name, command::get);
             if (name.equals("backup")) { // its counterpart needs the code of a node
-                commands.put("restore", () -> RestoreCommand.spec(stdio, new BackupFiles(Main::defaultNodeName, stdio.in())));
+                commands.put(
+                        "restore",
+                        () -> RestoreCommand.spec(stdio, new BackupFiles(Main::defaultNodeName, stdio.in())));
             }
         });
         commands.put("data", () -> DataCommand.commandLine(stdio, environment));

@@ -55,7 +55,8 @@ class BackupCommandsTest {
     /// Returns the standard output and the standard error in the order in which a terminal shows them.
     private String offline(int expectedCode, String command) {
         ByteArrayOutputStream terminal = new ByteArrayOutputStream();
-        Stdio stdio = new Stdio(new ByteArrayInputStream(input), output == null ? terminal : output, terminal, _ -> isTerminal);
+        Stdio stdio = new Stdio(
+                new ByteArrayInputStream(input), output == null ? terminal : output, terminal, _ -> isTerminal);
         String[] arguments = Arrays.stream(command.split(" "))
                 .map(word -> word.replace("FILE", file.toString()).replace("DIR", directory.toString()))
                 .toArray(String[]::new);
@@ -198,7 +199,8 @@ class BackupCommandsTest {
         assertThat(directory.resolve("it's")).isEmptyDirectory();
 
         input = pipe.toByteArray();
-        assertThat(saved).contains("SHA-256 " + offline(0, "restore - --dry-run").substring(0, 64));
+        assertThat(saved)
+                .contains("SHA-256 " + offline(0, "restore - --dry-run").substring(0, 64));
         assertThat(run(2, "restore - --prefix a")).contains("use --yes");
         run(0, "restore - --prefix a --yes");
         assertThat(run(0, "get a")).isEqualTo("1");

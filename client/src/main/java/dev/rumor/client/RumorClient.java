@@ -867,7 +867,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Daemons report them since release 0.5.
     public List<String> awaitedSeeds() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return List.copyOf(request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus().getAwaitedSeedsList());
+        return List.copyOf(
+                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus().getAwaitedSeedsList());
     }
 
     /// Returns the versions of the daemon and of its cluster.

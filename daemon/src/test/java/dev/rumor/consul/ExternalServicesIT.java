@@ -119,7 +119,8 @@ class ExternalServicesIT {
         restarted.put(DEREGISTER, "{'Node':'db'}");
         assertThat(restarted.get(HEALTH).json()).isEmpty();
 
-        new BackupFiles(() -> "n3", InputStream.nullInputStream()).restore(Path.of(backup), directory.resolve("n3"), "n3", false, (_, _) -> {});
+        new BackupFiles(() -> "n3", InputStream.nullInputStream())
+                .restore(Path.of(backup), directory.resolve("n3"), "n3", false, (_, _) -> {});
         assertThat(start("n3").get(HEALTH).each("/Service/Port")).containsExactly("5432");
     }
 

@@ -71,7 +71,8 @@ public final class RestoreCommand implements Callable<Integer> {
     private CommandBuilder options() {
         return new CommandBuilder("restore", this, DESCRIPTION)
                 .parameter(
-                        CommandBuilder.positional(0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
+                        CommandBuilder.positional(
+                                0, "FILE", true, "A file of 'rumor backup', or - for standard input."),
                         BackupText::parseFile,
                         path -> file = path)
                 .option(

@@ -124,7 +124,8 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private void printText(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> seeds) {
+    private void printText(
+            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> seeds) {
         Status.Limits limits = status.limits();
         Table table = new Table()
                 .row("name", status.name())

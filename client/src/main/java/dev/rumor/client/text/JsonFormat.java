@@ -163,7 +163,11 @@ public final class JsonFormat {
     }
 
     public static JsonObject status(
-            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults, List<String> awaitedSeeds) {
+            Status status,
+            Versions versions,
+            Optional<Health> health,
+            List<MemberFault> faults,
+            List<String> awaitedSeeds) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())

@@ -100,7 +100,8 @@ final class BackupFile {
         }
     }
 
-    private Header decodeBlocks(Input input, Visitor visitor, BackupFormat.Totals totals) throws IOException, InvalidStateException {
+    private Header decodeBlocks(Input input, Visitor visitor, BackupFormat.Totals totals)
+            throws IOException, InvalidStateException {
         int version = input.read(1)[0] & 0xff;
         if (version != BackupFormat.VERSION) {
             throw needsNewerRelease("the format " + version + ", and this release reads " + BackupFormat.VERSION);

@@ -166,7 +166,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.Trimmed trimmed -> records.trimmed(trimmed.bytes());
             case Event.LeaveRequested request -> membershipRequests.add(request.request());
             case Event.EvictRequested request -> membershipRequests.add(request.request());
-            case Event.OriginOpened _, Event.SeedsReached _, Event.Synchronised _, Event.AlarmExpired _, Event.StopRequested _ -> {}
+            case Event.OriginOpened _,
+                    Event.SeedsReached _,
+                    Event.Synchronised _,
+                    Event.AlarmExpired _,
+                    Event.StopRequested _ -> {}
             case Event.Connected _, Event.Authenticated _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.ErasureRequested _ -> {}

@@ -50,7 +50,9 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
         String feature = "an instance with " + OlderServices.MORE_TAGS;
         Answer<Boolean> answer = new Answer<>(parts.node());
         answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
-                .map(problem -> problem.code() == ErrorCode.NOT_READY ? parts.keys().whyNotReady().orElse(problem) : problem)
+                .map(problem -> problem.code() == ErrorCode.NOT_READY
+                        ? parts.keys().whyNotReady().orElse(problem)
+                        : problem)
                 .ifPresentOrElse(answer::failed, () -> answer.complete(true)));
         return answer;
     }
@@ -61,7 +63,8 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
             return CompletableFuture.allOf();
         }
         Answer<Boolean> answer = new Answer<>(parts.node());
-        answer.runOnLoop(() -> parts.keys().raiseVersion(ClusterVersion.V0_4, answer.then(_ -> answer.succeeded(true))));
+        answer.runOnLoop(
+                () -> parts.keys().raiseVersion(ClusterVersion.V0_4, answer.then(_ -> answer.succeeded(true))));
         return CompletableFuture.allOf(answer);
     }
 

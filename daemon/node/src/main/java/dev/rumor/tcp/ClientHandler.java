@@ -248,7 +248,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Status _ ->
                 overview(
                         id,
-                        result -> new Reply.Status(id, result.status(), Optional.of(result.health()), result.faults(), result.awaitedSeeds()));
+                        result -> new Reply.Status(
+                                id,
+                                result.status(),
+                                Optional.of(result.health()),
+                                result.faults(),
+                                result.awaitedSeeds()));
             case Request.Receipts receipts ->
                 answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
             case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));

@@ -53,7 +53,8 @@ final class OwnLineage {
     Lineage current(KnownMembers known) {
         // A node can learn of a member through an empty peer, and an earlier release would accept it from any side.
         hasChosen = hasChosen || known.hasOtherMemberBefore(FIRST_RELEASE);
-        boolean isEmpty = !hasChosen && (keys.contact().isWaiting() || keys.map().latestTimestamp() == 0);
+        boolean isEmpty =
+                !hasChosen && (keys.contact().isWaiting() || keys.map().latestTimestamp() == 0);
         boolean isFree = isEmpty || !hasChosen && known.isAlone();
         long joined = known.named(known.self().name()).map(Member::joinedMillis).orElseGet(System::currentTimeMillis);
         return new Lineage(mark.millis(), founder(known), isFree ? 0 : Math.max(1, joined), isEmpty, mergedRestore);

@@ -34,7 +34,12 @@ final class PeerConnections {
     private final Map<Long, PeerConnection> connections = new HashMap<>();
     private long lastNumber;
 
-    PeerConnections(Channels channels, NodeObserver observer, CrossZoneBytes zones, Backpressure backpressure, Function<PeerConnection, HandshakeFields> handshake) {
+    PeerConnections(
+            Channels channels,
+            NodeObserver observer,
+            CrossZoneBytes zones,
+            Backpressure backpressure,
+            Function<PeerConnection, HandshakeFields> handshake) {
         this.channels = channels;
         this.observer = observer;
         this.zones = zones;

@@ -266,7 +266,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
-            if (!admit(connection, message) || !admitLineage(connection, message) || !admitVisitor(connection, message)) {
+            if (!admit(connection, message)
+                    || !admitLineage(connection, message)
+                    || !admitVisitor(connection, message)) {
                 return;
             }
         }
@@ -350,7 +352,8 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     HandshakeFields handshakeFields(PeerConnection connection) {
         Optional<RestoreCheck> check = restoreCheck();
-        boolean avoids = connection.isSeedDial() && check.filter(RestoreCheck::avoidsSeeds).isPresent();
+        boolean avoids = connection.isSeedDial()
+                && check.filter(RestoreCheck::avoidsSeeds).isPresent();
         return new HandshakeFields(
                 avoids ? HandshakeFields.NO_MEMBER : connection.expected,
                 check.map(RestoreCheck::own).orElse(null));
@@ -361,8 +364,8 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         switch (message) {
             case Message.Hello hello -> checkLineage(connection, hello.cluster(), hello.origin());
             case Message.DirectoryQuery query -> checkLineage(connection, query.cluster(), query.origin());
-            case Message.Refusal refusal when connection.isSeedDial() && connection.lineage == null ->
-                explainOlderSeed(connection, refusal);
+            case Message.Refusal refusal
+            when connection.isSeedDial() && connection.lineage == null -> explainOlderSeed(connection, refusal);
             default -> {}
         }
         return !connection.isClosing();
@@ -428,8 +431,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         Message query = new Message.DirectoryQuery(options.cluster(), Message.PROTOCOL, known.self());
         Runnable answer = () -> connections.send(List.of(peer.number), AddressCheck.TRIED);
         byte[] frame = new HandshakeFields(member.origin(), host.lineage().current(known)).encode(query);
-        new AddressProbe(channels, peer, frame, answer)
-                .start(addresses, host::post);
+        new AddressProbe(channels, peer, frame, answer).start(addresses, host::post);
     }
 
     private boolean hasCertifiedName(PeerConnection connection, Message message) {

@@ -20,7 +20,11 @@ record RestoreCheck(String cluster, Lineage own, Predicate<Origin> isKnown) {
 
     /// @param lineage null for a release before 0.5
     /// @param expected the member whose address was dialled, by either side; null for a seed
-    record Peer(Origin origin, @Nullable Lineage lineage, boolean isCaller, @Nullable Origin expected) {}
+    record Peer(
+            Origin origin,
+            @Nullable Lineage lineage,
+            boolean isCaller,
+            @Nullable Origin expected) {}
 
     boolean allows(Peer peer) {
         Lineage other = peer.lineage();

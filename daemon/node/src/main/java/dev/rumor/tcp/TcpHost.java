@@ -206,7 +206,8 @@ public final class TcpHost implements NodeLoop {
                 MAX_BACKLOG_BYTES,
                 this::post);
         CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
-        this.peerConnections = new PeerConnections(channels, options.observer(), zones, backpressure, this::handshakeFields);
+        this.peerConnections =
+                new PeerConnections(channels, options.observer(), zones, backpressure, this::handshakeFields);
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
@@ -228,7 +229,8 @@ public final class TcpHost implements NodeLoop {
     /// Like [#start(Options)], with settings for services.
     ///
     /// @param mergedRestore the setting `merge-restored`, or an empty string
-    public static TcpHost start(Options options, String mergedRestore, ServiceEngine.Options services) throws IOException {
+    public static TcpHost start(Options options, String mergedRestore, ServiceEngine.Options services)
+            throws IOException {
         EventLoops loops = EventLoops.acquire();
         TcpHost host = new TcpHost(options, loops);
         try {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param expected the member whose address was dialled; null for a seed
 /// @param lineage null in the frames of releases before 0.5
 @NullMarked
-public record HandshakeFields(@Nullable Origin expected, @Nullable Lineage lineage) {
+public record HandshakeFields(
+        @Nullable Origin expected, @Nullable Lineage lineage) {
 
     /// Releases 0.3 and 0.4 refuse an unknown caller that expects this member. For later ones, it is the same as null.
     public static final Origin NO_MEMBER = new Origin("restored-from-a-backup", 0);
@@ -40,7 +41,9 @@ public record HandshakeFields(@Nullable Origin expected, @Nullable Lineage linea
     }
 
     private static dev.rumor.proto.peer.v2.Origin.Builder encode(Origin origin) {
-        return dev.rumor.proto.peer.v2.Origin.newBuilder().setName(origin.name()).setTag(origin.tag());
+        return dev.rumor.proto.peer.v2.Origin.newBuilder()
+                .setName(origin.name())
+                .setTag(origin.tag());
     }
 
     /// @param frame without its length prefix

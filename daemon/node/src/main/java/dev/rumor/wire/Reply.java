@@ -151,7 +151,12 @@ public sealed interface Reply {
 
     record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
 
-    record Status(long id, dev.rumor.client.Status status, Optional<Health> health, List<MemberFault> faults, List<String> awaitedSeeds)
+    record Status(
+            long id,
+            dev.rumor.client.Status status,
+            Optional<Health> health,
+            List<MemberFault> faults,
+            List<String> awaitedSeeds)
             implements Reply {
 
         public Status(long id, dev.rumor.client.Status status) {

@@ -9,13 +9,19 @@ import dev.rumor.client.Member;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.RestoreMark;
+import dev.rumor.wire.Framing;
+import dev.rumor.wire.PeerCodec;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,6 +136,24 @@ class RestoreDrillTest extends BackupNodes {
             Rumor drill = start("n1", "restored", "seeds", dead);
             Rumor member = start("n2", "n2", "seeds", dead + "," + address(drill));
             await().until(() -> member.versions().cluster().equals("0.5"));
+        }
+    }
+
+    @Test
+    void aSeedOfAnEarlierReleaseIsAskedToRefuseAndIsNeverAccepted() throws Exception {
+        try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            start("n1", "restored", "seeds", "127.0.0.1:" + seed.getLocalPort());
+            try (Socket socket = seed.accept()) {
+                DataInputStream input = new DataInputStream(socket.getInputStream());
+                input.skipNBytes(Framing.PREFACE_BYTES);
+                assertThat(PeerFrame.parseFrom(input.readNBytes(input.readInt())).getExpected().getName())
+                        .isEqualTo("restored-from-a-backup");
+
+                Message hello = new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.4.0");
+                socket.getOutputStream().write(PeerCodec.encode(hello));
+
+                assertThat(input.readAllBytes()).asString().contains("'old' does not belong to it");
+            }
         }
     }
 

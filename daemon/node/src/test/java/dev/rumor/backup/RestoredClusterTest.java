@@ -278,7 +278,8 @@ class RestoredClusterTest extends BackupNodes {
         assertThatThrownBy(() -> restore(file, "n1")).hasMessageContaining("it contains 'notes.txt'");
         Files.delete(other);
         restore(file, "n1");
-        assertThat(target.toFile().list()).containsExactlyInAnyOrder("lost+found", "node", RestoreMark.FILE, SqliteRowStore.NAME);
+        assertThat(target.toFile().list())
+                .containsExactlyInAnyOrder("lost+found", "node", RestoreMark.FILE, SqliteRowStore.NAME);
         assertThatThrownBy(() -> restore(file, "n1")).hasMessageContaining("it has the data of a node");
     }
 

@@ -174,7 +174,8 @@ class ClusterVersionTest {
     }
 
     private static void awaitVersion(String version, Rumor... members) {
-        await().until(() -> Stream.of(members).allMatch(each -> each.versions().cluster().equals(version)));
+        await().until(() ->
+                Stream.of(members).allMatch(each -> each.versions().cluster().equals(version)));
     }
 
     @Test
@@ -186,8 +187,8 @@ class ClusterVersionTest {
             try (Rumor second = nodes.start("second", Map.of("seeds", dead + "," + first.address()))) {
                 awaitVersion("0.4", first, second);
                 assertThat(first.awaitedSeeds()).isEmpty();
-                first.close();
             }
+            first.close();
             // After the first restart, no saved entry shows that the cluster was held back.
             startOnDisk(Map.of("seeds", dead)).close();
             Rumor restarted = startOnDisk(Map.of("seeds", dead));
@@ -201,7 +202,8 @@ class ClusterVersionTest {
         lone.register(ServiceDefinition.of("small", 80)).join();
         assertThat(lone.versions().cluster()).isEqualTo("0.3");
 
-        lone.register(ServiceDefinition.of("large", 80).withTags(List.of("t".repeat(3_000)))).join();
+        lone.register(ServiceDefinition.of("large", 80).withTags(List.of("t".repeat(3_000))))
+                .join();
 
         assertThat(nodeFile()).contains("cluster-version=0.4\n");
     }

@@ -109,7 +109,8 @@ class ReusedAddressTest {
                 try (Socket socket = server.accept()) {
                     DataInputStream input = new DataInputStream(socket.getInputStream());
                     input.skipNBytes(Framing.PREFACE_BYTES);
-                    Origin expected = HandshakeFields.decode(ByteBuffer.wrap(input.readNBytes(input.readInt()))).expected();
+                    Origin expected = HandshakeFields.decode(ByteBuffer.wrap(input.readNBytes(input.readInt())))
+                            .expected();
                     assertThat(expected.name()).isEqualTo("n2");
                     socket.getOutputStream().write(PeerCodec.encode(answer));
                     assertThat(input.read()).isEqualTo(-1);

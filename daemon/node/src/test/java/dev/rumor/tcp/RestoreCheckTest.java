@@ -71,9 +71,11 @@ class RestoreCheckTest {
 
     @Test
     void theProposedClusterNameReplacesTheCheck() {
-        assertThat(new RestoreCheck("default", lineage("restored"), _ -> false).avoidsSeeds()).isTrue();
+        assertThat(new RestoreCheck("default", lineage("restored"), _ -> false).avoidsSeeds())
+                .isTrue();
         RestoreCheck renamed = new RestoreCheck(RestoreMark.name(RESTORED), lineage("restored"), _ -> false);
         assertThat(renamed.avoidsSeeds()).isFalse();
-        assertThat(renamed.allows(new RestoreCheck.Peer(FOUNDER, lineage("late"), true, null))).isTrue();
+        assertThat(renamed.allows(new RestoreCheck.Peer(FOUNDER, lineage("late"), true, null)))
+                .isTrue();
     }
 }

@@ -29,7 +29,11 @@ final class StatusEndpoint {
                 node -> ApiResponse.encoding(
                         (long) node.status().logs().size() * BatchStream.EVENT_BYTES,
                         () -> ApiResponse.json(JsonFormat.status(
-                                node.status(), node.versions(), Optional.of(node.health()), node.faults(), node.awaitedSeeds()))));
+                                node.status(),
+                                node.versions(),
+                                Optional.of(node.health()),
+                                node.faults(),
+                                node.awaitedSeeds()))));
     }
 
     ApiResponse members(ApiRequest request) {
