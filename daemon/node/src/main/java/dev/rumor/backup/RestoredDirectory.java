@@ -102,7 +102,7 @@ final class RestoredDirectory {
             format.switchToStore();
             // The clock of a spare host can be behind.
             long millis = Math.max(System.currentTimeMillis(), summary.time().toEpochMilli() + 1);
-            new RestoreMark(millis, null).write(directory.path());
+            new RestoreMark(millis, null, 0).write(directory.path());
             return store.ended().result(summary, RestoreMark.name(millis));
         }
     }

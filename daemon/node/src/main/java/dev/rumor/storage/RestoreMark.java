@@ -14,18 +14,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Notes that a data directory belongs to a cluster that was restored from a backup. Other directories lack the file,
-/// and earlier releases ignore it.
+/// Notes that a data directory belongs to a cluster that was restored from a backup, or must stay apart from one.
+/// Other directories lack the file, and earlier releases ignore it.
 ///
-/// @param millis the time of the restore, which also identifies it
+/// @param millis the time of the restore, which also identifies it; 0 for the original side
 /// @param founder the restored node; null in its own directory until it has met another node
+/// @param joinedMillis when the empty node has found its cluster, or 0. Its member entry dates from its first start
 @NullMarked
-public record RestoreMark(long millis, @Nullable Origin founder) {
+public record RestoreMark(long millis, @Nullable Origin founder, long joinedMillis) {
 
-    public static final RestoreMark NONE = new RestoreMark(0, null);
+    public static final RestoreMark NONE = new RestoreMark(0, null, 0);
     public static final String FILE = "restore-mark";
 
-    private static final Pattern LINE = Pattern.compile("([1-9]\\d{0,14})(?: (\\S+) (\\d+))?\\r?\\n");
+    private static final Pattern LINE = Pattern.compile("(\\d{1,15}) (\\d{1,15})(?: (\\S+) (\\d+))?\\r?\\n");
     private static final int MAX_BYTES = 128;
 
     /// The name of a restore. It is also a cluster name that the original cannot have.
@@ -61,11 +62,12 @@ public record RestoreMark(long millis, @Nullable Origin founder) {
         }
         return new RestoreMark(
                 Long.parseLong(line.group(1)),
-                line.group(2) == null ? null : new Origin(line.group(2), Integer.parseInt(line.group(3))));
+                line.group(3) == null ? null : new Origin(line.group(3), Integer.parseInt(line.group(4))),
+                Long.parseLong(line.group(2)));
     }
 
     public void write(Path directory) throws IOException {
-        String line = millis + (founder == null ? "" : " " + founder.name() + " " + founder.tag());
+        String line = millis + " " + joinedMillis + (founder == null ? "" : " " + founder.name() + " " + founder.tag());
         Disk.of(directory).replace(FILE, (line + "\n").getBytes(ISO_8859_1));
     }
 }

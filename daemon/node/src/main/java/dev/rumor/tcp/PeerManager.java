@@ -361,6 +361,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     /// Applies the [RestoreCheck] to a message of the handshake. Returns false if it has closed the connection.
     private boolean admitLineage(PeerConnection connection, Message message) {
+        host.lineage().noticed(connection.lineage);
         switch (message) {
             case Message.Hello hello -> checkLineage(connection, hello.cluster(), hello.origin());
             case Message.DirectoryQuery query -> checkLineage(connection, query.cluster(), query.origin());

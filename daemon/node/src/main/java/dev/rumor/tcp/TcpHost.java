@@ -17,6 +17,7 @@ import dev.rumor.host.MemberDiagnoses;
 import dev.rumor.host.MemberFaults;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
+import dev.rumor.host.OwnLineage;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
@@ -561,7 +562,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void reportSynchronisation() {
-        if (waitsForSeeds && hasStarted && keys.contact().isSynchronised()) {
+        if (waitsForSeeds && hasStarted && keys.isSynchronised()) {
             waitsForSeeds = false;
             post(() -> handle(new Event.Synchronised()));
         }

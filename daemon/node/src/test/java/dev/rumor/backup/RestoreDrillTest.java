@@ -30,11 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A backup is restored while its cluster still runs. Both have the same cluster name, and a node n1.
+@Tag("slow")
 class RestoreDrillTest extends BackupNodes {
 
     private Rumor original;
@@ -44,6 +46,7 @@ class RestoreDrillTest extends BackupNodes {
     void restoreABackup() throws IOException {
         original = start("n1", "original");
         set(original, "side", "drill");
+        start("installed", "installed").ready().join().close();
         restoreName = restore(backup(original), "n1").cluster();
         set(original, "side", "original");
     }
@@ -114,6 +117,17 @@ class RestoreDrillTest extends BackupNodes {
         assertThat(get(drill, "side")).isEqualTo("drill");
     }
 
+    /// A package starts the daemon without seeds.
+    @Test
+    void aNodeThatWasAloneBeforeTheRestoreIsNoOldHost() throws IOException {
+        try (Rumor member = start("installed", "installed", "seeds", address(original))) {
+            awaitSide("original", original, member);
+            startRefused("n1", "restored", member).close();
+        }
+
+        startRefused("installed", "installed", original, start("n1", "restored"));
+    }
+
     @Test
     void theNameOfTheRestoreOnOneNodeMergesAllMembers() throws IOException {
         Rumor late = start("late", "late", "seeds", address(original));
@@ -146,10 +160,13 @@ class RestoreDrillTest extends BackupNodes {
             try (Socket socket = seed.accept()) {
                 DataInputStream input = new DataInputStream(socket.getInputStream());
                 input.skipNBytes(Framing.PREFACE_BYTES);
-                assertThat(PeerFrame.parseFrom(input.readNBytes(input.readInt())).getExpected().getName())
+                assertThat(PeerFrame.parseFrom(input.readNBytes(input.readInt()))
+                                .getExpected()
+                                .getName())
                         .isEqualTo("restored-from-a-backup");
 
-                Message hello = new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.4.0");
+                Message hello =
+                        new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.4.0");
                 socket.getOutputStream().write(PeerCodec.encode(hello));
 
                 assertThat(input.readAllBytes()).asString().contains("'old' does not belong to it");

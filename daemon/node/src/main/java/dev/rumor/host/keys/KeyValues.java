@@ -249,6 +249,10 @@ public final class KeyValues {
         return replica.stalledOrigins();
     }
 
+    public boolean isSynchronised() {
+        return contact().isSynchronised();
+    }
+
     public Contact contact() {
         return replica.contact();
     }

@@ -1,4 +1,4 @@
-package dev.rumor.tcp;
+package dev.rumor.host;
 
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.KnownMembers;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 /// Keeps the [Lineage] of this node up to date. A new node is free until its first link to a peer with keys, so seeds
 /// on both sides of a restore lead it to only one of them. Runs on the node's event loop.
 @NullMarked
-final class OwnLineage {
+public final class OwnLineage {
 
     private static final ClusterVersion FIRST_RELEASE = new ClusterVersion(0, 5);
 
@@ -33,7 +33,7 @@ final class OwnLineage {
     /// Reads a file, so do not call it on the event loop.
     ///
     /// @param directory empty for an ephemeral node
-    OwnLineage(Optional<Path> directory, String mergedRestore, KeyValues keys, Logger log) throws IOException {
+    public OwnLineage(Optional<Path> directory, String mergedRestore, KeyValues keys, Logger log) throws IOException {
         this.directory = directory;
         this.mergedRestore = mergedRestore;
         this.keys = keys;
@@ -42,22 +42,31 @@ final class OwnLineage {
         this.mark = saved;
     }
 
-    void start(KnownMembers known) {
+    public void start(KnownMembers known) {
         if (mark.millis() == 0 && keys.contact().isRestored()) { // by release 0.4
-            mark = new RestoreMark(System.currentTimeMillis(), null);
+            mark = new RestoreMark(System.currentTimeMillis(), null, 0);
             save();
         }
         hasChosen = mark.millis() > 0 || !known.isAlone();
     }
 
-    Lineage current(KnownMembers known) {
+    public Lineage current(KnownMembers known) {
         // A node can learn of a member through an empty peer, and an earlier release would accept it from any side.
-        hasChosen = hasChosen || known.hasOtherMemberBefore(FIRST_RELEASE);
-        boolean isEmpty =
-                !hasChosen && (keys.contact().isWaiting() || keys.map().latestTimestamp() == 0);
-        boolean isFree = isEmpty || !hasChosen && known.isAlone();
-        long joined = known.named(known.self().name()).map(Member::joinedMillis).orElseGet(System::currentTimeMillis);
-        return new Lineage(mark.millis(), founder(known), isFree ? 0 : Math.max(1, joined), isEmpty, mergedRestore);
+        if (!hasChosen && known.hasOtherMemberBefore(FIRST_RELEASE)) {
+            choose();
+        }
+        boolean isFree = isEmpty() || !hasChosen && known.isAlone();
+        return new Lineage(mark.millis(), founder(known), isFree ? 0 : joinedMillis(known), isEmpty(), mergedRestore);
+    }
+
+    private boolean isEmpty() {
+        return !hasChosen && (keys.contact().isWaiting() || keys.map().latestTimestamp() == 0);
+    }
+
+    private long joinedMillis(KnownMembers known) {
+        long ofEntry =
+                known.named(known.self().name()).map(Member::joinedMillis).orElseGet(System::currentTimeMillis);
+        return Math.max(1, Math.max(ofEntry, mark.joinedMillis()));
     }
 
     private @Nullable Origin founder(KnownMembers known) {
@@ -65,21 +74,35 @@ final class OwnLineage {
     }
 
     /// Whether this node still expects to find its cluster through its own seeds.
-    boolean isSearching() {
+    public boolean isSearching() {
         return !hasChosen && keys.contact().isWaiting();
     }
 
     /// Call this before the first message of an accepted peer. Returns whether a free node has chosen its cluster.
-    boolean linked(KnownMembers known, @Nullable Lineage peer) {
+    public boolean linked(KnownMembers known, @Nullable Lineage peer) {
         boolean wasFree = current(known).isFree();
+        if (peer == null || !peer.isEmpty()) {
+            choose();
+        }
         mark = peer != null && peer.restoredMillis() > mark.millis()
-                ? new RestoreMark(peer.restoredMillis(), peer.founder())
-                : new RestoreMark(mark.millis(), founder(known));
-        hasChosen |= peer == null || !peer.isEmpty();
-        if (mark.millis() > 0 && !mark.equals(saved)) {
+                ? new RestoreMark(peer.restoredMillis(), peer.founder(), mark.joinedMillis())
+                : new RestoreMark(mark.millis(), founder(known), mark.joinedMillis());
+        noticed(peer);
+        return wasFree && hasChosen;
+    }
+
+    private void choose() {
+        if (isEmpty()) {
+            mark = new RestoreMark(0, null, System.currentTimeMillis());
+        }
+        hasChosen = true;
+    }
+
+    /// A node needs the file only when it has learnt of a restore.
+    public void noticed(@Nullable Lineage peer) {
+        if ((mark.millis() > 0 || peer != null && peer.restoredMillis() > 0) && !mark.equals(saved)) {
             save();
         }
-        return wasFree && hasChosen;
     }
 
     /// Blocks the event loop, once for each restore, because the file must be durable before the keys of that cluster.
@@ -91,7 +114,7 @@ final class OwnLineage {
             saved = mark;
         } catch (IOException failed) {
             log.error(
-                    "cannot save that this cluster was restored: {}; before a restart, remove the original cluster"
+                    "cannot save the file restore-mark: {}; before a restart, remove the nodes of other clusters"
                             + " from --seeds",
                     DataDirectory.reason(failed));
         }
