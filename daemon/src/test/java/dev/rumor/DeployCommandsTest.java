@@ -415,6 +415,22 @@ class DeployCommandsTest {
                 .contains("rumor get", "shop", "current")
                 .doesNotContain("\033");
         assertThat(run(0, "usage use/k --json")).contains("\"complete\":true", "rumor get");
+        assertThat(run(0, "usage use/k --forget shop\033[2J"))
+                .contains("forgot 'shop", "on n1")
+                .doesNotContain("\033");
+        assertThat(run(0, "usage use/k --forget shop\033[2J --host n1 --json")).isEqualTo("{\"forgotten_on\":[]}\n");
+    }
+
+    @Test
+    void aDeploymentWarnsOfAnExportAndNamesAReaderThatBlocksIt() throws Exception {
+        address = TestNodes.address(nodes.start("exported").ready().join());
+        run(0, "list");
+        write("k", "1");
+        assertThat(run(0, "deploy DIR --prefix app/")).containsPattern("warning: .*rumor list.* on exported");
+
+        run(0, "list app/");
+        write("k", "2");
+        assertThat(run(1, "deploy DIR --prefix app/")).contains("on exported (read of app/*", "--forget");
     }
 
     @Test
@@ -447,6 +463,7 @@ class DeployCommandsTest {
             1 | deploy DIR/missing                         | cannot read
             1 | deploy --prefix app/                       | has no keys
             2 | usage                                      | either KEY or --prefix
+            2 | usage k --host n1                          | needs --forget
             2 | schema set k                               | either --format or --json-schema
             2 | schema set k --format xml                  | json, yaml, toml, number
             5 | schema delete k                            | no rule has the pattern k

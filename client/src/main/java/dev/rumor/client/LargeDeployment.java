@@ -32,7 +32,26 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
                             + "; deploy longer prefixes one at a time");
         }
         DeployResult result = rollouts.deploy(keeping(unchanged).changes(rest), isDryRun);
-        return new DeployResult(result.rollout(), result.previous(), result.unchanged() + unchanged.size(), isDryRun);
+        if (!isDryRun && !unchanged.isEmpty() && !findUnchanged().containsAll(unchanged)) {
+            throw withdraw(result);
+        }
+        return new DeployResult(
+                result.rollout(),
+                result.previous(),
+                result.unchanged() + unchanged.size(),
+                isDryRun,
+                result.warnings());
+    }
+
+    /// The node cannot notice a change of the keys that this client has left out.
+    private RumorException withdraw(DeployResult started) {
+        String problem = "another write or rollout has changed keys of the deployment during its start; deploy again";
+        try {
+            started.rollout().ifPresent(report -> client.abortRollout(report.id()));
+            return RumorException.of(ErrorCode.CONDITION_FAILED, problem);
+        } catch (RumorException e) {
+            return RumorException.of(ErrorCode.OUTCOME_UNKNOWN, problem + ". Its abort has failed: " + e.getMessage());
+        }
     }
 
     /// The node decides about repeated keys, and about those of open rollouts.

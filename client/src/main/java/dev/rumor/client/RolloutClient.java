@@ -30,8 +30,8 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
     /// Short requests leave the connection free for other threads.
     private static final int POLL_MILLIS = 200;
 
-    /// Before a start, the daemon validates the values and asks the members for their users.
-    private static final Duration PLANNING = Duration.ofSeconds(15);
+    /// Before a start, the daemon waits for other deployments, validates the values and asks the members.
+    private static final Duration PLANNING = Duration.ofSeconds(30);
 
     RolloutReport start(RolloutPlan plan, List<String> services) {
         DeployPlan given = DeployPlan.of(Arguments.required(plan, "plan")).services(services);

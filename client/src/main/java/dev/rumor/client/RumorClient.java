@@ -790,6 +790,22 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return new KeyUsage(key, isPrefix, UsageMapper.hosts(reply.getUsage()));
     }
 
+    /// Makes the members forget that a client has read a key or a prefix, until it reads again. Returns the members
+    /// that had such reads, and fails if one can still have them. Needs the right to set all keys of these reads.
+    ///
+    /// @param host the name of a member; empty for all
+    public List<String> forgetReader(String key, boolean isPrefix, String client, String host) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getForgetBuilder()
+                .setKey(Arguments.required(key, "key"))
+                .setPrefix(isPrefix)
+                .setClient(Arguments.required(client, "client"))
+                .setHost(Arguments.required(host, "host"));
+        ClientReply reply = VersionExchange.requiring(
+                "'rumor usage --forget'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.FORGET));
+        return List.copyOf(reply.getForget().getHostsList());
+    }
+
     /// Adds a rule for values, or replaces the one with the same pattern, and lists the existing values that break it.
     /// Changing rules needs the right `admin`.
     public SchemaReport setSchema(SchemaRule rule, String message, Wait wait) {

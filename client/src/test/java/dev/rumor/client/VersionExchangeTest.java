@@ -87,7 +87,8 @@ class VersionExchangeTest {
 
     @Test
     void release03CannotIgnoreAPartOfADeployment() {
-        List.of(AskedCase.DEPLOYMENT, AskedCase.USAGE, AskedCase.SCHEMA).forEach(each -> refuse(each, "unknown"));
+        List.of(AskedCase.DEPLOYMENT, AskedCase.USAGE, AskedCase.FORGET, AskedCase.SCHEMA)
+                .forEach(each -> refuse(each, "unknown"));
         DeployPlan plan = DeployPlan.of(List.of(KeyChange.delete("a")));
         try (RumorClient client = connect()) {
             List<ThrowingCallable> requests = List.of(
@@ -97,6 +98,7 @@ class VersionExchangeTest {
                     () -> client.approveRollout("r1"),
                     () -> client.undoRollout("r1", ""),
                     () -> client.usage("a", false),
+                    () -> client.forgetReader("a", false, "curl", ""),
                     client::schemas);
             requests.forEach(each -> assertThatThrownBy(each)
                     .hasMessageEndingWith("upgrade it to 0.5")

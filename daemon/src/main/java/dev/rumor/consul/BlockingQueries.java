@@ -65,7 +65,7 @@ final class BlockingQueries {
             String name,
             Map<String, List<String>> parameters,
             Rights rights,
-            String client,
+            Optional<String> client,
             IndexKind kind,
             long hash) {}
 
@@ -119,7 +119,7 @@ final class BlockingQueries {
                 request.name(),
                 Map.copyOf(parameters),
                 request.rights(),
-                query.notesClient() ? request.userAgent() : "",
+                query.notesClient() ? request.http().readerName() : Optional.empty(),
                 client.kind(),
                 hash);
         // Clients that have started together must not return together.

@@ -6,7 +6,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.HttpError;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import java.time.Duration;
 import java.util.List;
 
@@ -67,13 +66,9 @@ record ConsulRequest(String route, ApiRequest http, Session session) {
         return new WriteNote(parameter("author"), parameter("message"));
     }
 
-    String userAgent() {
-        return http.header(HttpHeaderNames.USER_AGENT).orElse("");
-    }
-
     /// The session for reads of keys.
     Session reader() {
-        return session.named(userAgent());
+        return http.readerName().map(session::named).orElseGet(session::inspecting);
     }
 
     /// For a request that does not reach the node, which checks all other rights.

@@ -53,4 +53,13 @@ public record ApiRequest(
         }
         return 0;
     }
+
+    /// The name that the client states as a user of keys. Empty if it only inspects them.
+    public Optional<String> readerName() {
+        return switch (headers.get("rumor-inspect", "false")) {
+            case "true" -> Optional.empty();
+            case "false" -> Optional.of(headers.get(HttpHeaderNames.USER_AGENT, ""));
+            default -> throw HttpError.invalid("the header 'Rumor-Inspect' must be true or false");
+        };
+    }
 }

@@ -29,6 +29,10 @@ class ConsulUsageTest {
             port.ok("PUT kv/app/tree/a?cas=0 1");
             port.ok("DELETE kv/app/old/?recurse");
             port.expect(404, "GET kv/app/absent", "User-Agent", "one");
+            port.ok("GET kv/app/tree/a", "Rumor-Inspect", "true");
+            port.ok("GET kv/app/?recurse", "Rumor-Inspect", "true");
+            port.ok("PUT txn [{'KV':{'Verb':'get','Key':'app/tree/a'}}]", "Rumor-Inspect", "true");
+            port.expect(400, "GET kv/app/tree/a", "Rumor-Inspect", "yes");
             port.ok("GET kv/app/tree/?recurse", "User-Agent", "all");
             port.ok(
                     "PUT txn [{'KV':{'Verb':'get','Key':'app/tree/a'}},{'KV':{'Verb':'get-tree','Key':'app/x'}}]",
@@ -50,6 +54,7 @@ class ConsulUsageTest {
                 long index = port.expect(404, "GET kv/app/?recurse", "User-Agent", "a")
                         .index();
                 port.begin("GET kv/app/?recurse&index=" + index, "User-Agent", "a");
+                port.begin("GET kv/app/?recurse&index=" + index, "User-Agent", "b", "Rumor-Inspect", "true");
                 port.begin("GET kv/app/?recurse&index=" + index, "User-Agent", "b");
 
                 assertThat(clients(port, "app/"))

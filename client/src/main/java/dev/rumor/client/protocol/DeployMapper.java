@@ -66,7 +66,7 @@ public final class DeployMapper {
         RolloutReply.Builder reply = RolloutReply.newBuilder().setUnchanged(result.unchanged());
         result.rollout().ifPresent(report -> reply.setStatus(toProtobuf(report, true)));
         result.previous().forEach(value -> reply.addPrevious(ProtobufMapper.toProtobuf(value)));
-        return reply.build();
+        return reply.addAllWarnings(result.warnings()).build();
     }
 
     public static DeployResult result(RolloutReply reply, boolean isDryRun) {
@@ -76,7 +76,8 @@ public final class DeployMapper {
                         .map(ProtobufMapper::fromProtobuf)
                         .toList(),
                 reply.getUnchanged(),
-                isDryRun);
+                isDryRun,
+                reply.getWarningsList());
     }
 
     public static RolloutInfo toProtobuf(RolloutReport report, boolean hasChanges) {

@@ -101,6 +101,7 @@ public final class RolloutJson {
                 .put(
                         "previous",
                         result.previous().stream().map(JsonFormat::value).toList());
+        json.put("warnings", result.warnings());
         result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
         return json;
     }

@@ -1,6 +1,7 @@
 package dev.rumor.client.text;
 
 import dev.rumor.client.KeyUsage;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// The JSON of `rumor usage` and of `GET /v1/usage`.
@@ -15,6 +16,11 @@ public final class UsageJson {
                 .put("complete", usage.isComplete())
                 .put("hosts", usage.hosts().stream().map(UsageJson::host).toList())
                 .toString();
+    }
+
+    /// @param hosts the members that have forgotten a reader
+    public static String forgotten(List<String> hosts) {
+        return new JsonObject().put("forgotten_on", hosts).toString();
     }
 
     private static JsonObject host(KeyUsage.Host host) {

@@ -134,6 +134,12 @@ public interface Session {
     /// prefix. This takes a few seconds if a member is silent.
     CompletableFuture<KeyUsage> usage(String key, boolean isPrefix);
 
+    /// Makes the members forget that a client has read a key or a prefix, until it reads again. Returns the members
+    /// that had such reads, and fails if one can still have them. Needs the right to set all keys of these reads.
+    ///
+    /// @param host the name of a member; empty for all
+    CompletableFuture<List<String>> forgetReader(String key, boolean isPrefix, String client, String host);
+
     /// Makes the command of a watcher a gate of this member, for the keys with this prefix that the client may get.
     /// Needs the right to watch the prefix. The future is complete when this method returns.
     ///

@@ -464,6 +464,12 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.usage(requireNonNull(key, "key"), isPrefix));
     }
 
+    /// See [dev.rumor.client.RumorClient#forgetReader].
+    public CompletableFuture<List<String>> forgetReader(String key, boolean isPrefix, String client, String host) {
+        return forApplication(session.forgetReader(
+                requireNonNull(key, "key"), isPrefix, requireNonNull(client, "client"), requireNonNull(host, "host")));
+    }
+
     /// Adds a rule for values, or replaces the one with the same pattern, and lists the existing values that break it.
     public CompletableFuture<SchemaReport> setSchema(SchemaRule rule, String message, Wait wait) {
         requireNonNull(rule, "rule");

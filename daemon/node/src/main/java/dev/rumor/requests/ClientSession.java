@@ -216,6 +216,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
+    public CompletableFuture<List<String>> forgetReader(String key, boolean isPrefix, String client, String host) {
+        return start(answer -> keys.forgetReader(key, isPrefix, client, host, answer));
+    }
+
+    @Override
     public CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput) {
         return start(answer -> {
             Checks.allow(keys.client().rights().watchDenial(prefix));

@@ -18,6 +18,7 @@ import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.history.Authorship;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
@@ -31,6 +32,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Change;
 import dev.rumor.usage.ReadNotes;
 import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.ForgetCodec;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -40,6 +42,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The requests of one client for keys. Reads use the event loop only if they have to wait.
@@ -153,6 +156,35 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         Checks.allow(client.rights().watchDenial(key));
         Runnable ask = () ->
                 parts.rollouts().users().usage(key, isPrefix, client.rights()).thenAccept(answer::succeeded);
+        whenReadable("", answer, () -> answer.runOnLoop(ask));
+    }
+
+    void forgetReader(String key, boolean isPrefix, String reader, String host, Answer<List<String>> answer) {
+        if (!isPrefix || key.length() > Change.MAX_KEY_BYTES) {
+            Checks.key(key, 0);
+        }
+        if (reader.isEmpty() || reader.length() > Change.MAX_KEY_BYTES) {
+            throw new NodeException(
+                    ErrorCode.INVALID,
+                    "the name of the client needs 1 to " + Change.MAX_KEY_BYTES
+                            + " characters; 'rumor usage' shows the names");
+        }
+        Checks.allow(client.rights().denial(Rights.Action.SET, key));
+        String writable = IntStream.range(0, key.length())
+                .mapToObj(end -> key.substring(0, end))
+                .filter(prefix -> client.rights().allows(Rights.Action.SET, prefix))
+                .findFirst()
+                .orElse(key);
+        Runnable ask = () -> {
+            parts.rollouts().users().forget(new ForgetCodec.Order(key, isPrefix, reader, host, writable), answer);
+            parts.log()
+                    .info(
+                            "{} at {} asks to forget the reader '{}' of '{}'",
+                            TerminalText.escape(clientName()),
+                            client.address(),
+                            TerminalText.escape(reader),
+                            TerminalText.escape(key));
+        };
         whenReadable("", answer, () -> answer.runOnLoop(ask));
     }
 

@@ -16,6 +16,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.rollouts.DeployTurns;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -23,6 +24,7 @@ import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.rollout.UntestableKeyException;
 import dev.rumor.state.usage.Use;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,6 +52,9 @@ final class RolloutStart {
     private final DeployPlan plan;
     private final Attributes by;
     private final Predicate<String> skipsSyntax;
+
+    /// Null for a dry run and a plain rollout.
+    private DeployTurns.@Nullable Turn turn;
 
     RolloutStart(RolloutRequests requests, DeployPlan plan, String user) {
         this.requests = requests;
@@ -79,11 +84,35 @@ final class RolloutStart {
         requests.whenReady(answer, () -> {
             requireVersion("a deployment");
             requests.requireContact("a deployment");
-            // A large prefix must not delay the event loop.
-            CompletableFuture<DeployDiff> diff = CompletableFuture.supplyAsync(
-                    () -> new DeployDiff(plan, parts.keys().map()), Thread::startVirtualThread);
-            requests.after(diff, answer, () -> deploy(diff.resultNow(), isDryRun, answer));
+            if (isDryRun) {
+                compare(true, answer);
+            } else {
+                turn = parts.rollouts().turns().request(plan, answer);
+                requests.after(turn.begun(), answer, () -> compare(false, answer));
+            }
         });
+    }
+
+    private void compare(boolean isDryRun, Answer<DeployResult> answer) {
+        requests.requireContact("a deployment");
+        List<String> open = openRollouts();
+        // A large prefix must not delay the event loop.
+        CompletableFuture<DeployDiff> diff = CompletableFuture.supplyAsync(
+                () -> new DeployDiff(plan, parts.keys().map()), Thread::startVirtualThread);
+        requests.after(diff, answer, () -> {
+            if (openRollouts().containsAll(open)) {
+                deploy(diff.resultNow(), isDryRun, answer);
+            } else {
+                compare(isDryRun, answer); // the comparison can have missed the final write
+            }
+        });
+    }
+
+    private List<String> openRollouts() {
+        return rollouts.list().stream()
+                .filter(each -> !each.phase().hasEnded())
+                .map(RolloutProgress::id)
+                .toList();
     }
 
     private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployResult> answer) {
@@ -97,19 +126,39 @@ final class RolloutStart {
                 .distinct()
                 .sorted()
                 .toList();
+        // Otherwise, the right `deploy` could avoid each test by naming a service that does not use the keys.
+        boolean guardsOtherServices = !plan.services().isEmpty()
+                && diff.changes().stream().anyMatch(each -> !rights().allows(Rights.Action.SET, each.key()));
         RolloutRequest.Deployment terms =
-                new RolloutRequest.Deployment(plan.allowsUntested(), plan.deadline(), approvals);
-        Consumer<RolloutReport> succeed = report -> answer.succeeded(diff.result(Optional.of(report), isDryRun));
+                new RolloutRequest.Deployment(plan.allowsUntested(), plan.deadline(), approvals, guardsOtherServices);
         prepare(diff.changes(), terms, answer, request -> {
             if (!isDryRun || mayDeploy(diff)) {
                 requireCare(request);
             }
-            if (isDryRun) {
-                succeed.accept(preview(request));
-            } else {
-                submit(request, answer, succeed);
-            }
+            checkReaders(request, answer, warnings -> {
+                Consumer<RolloutReport> succeed = report -> answer.succeeded(
+                        diff.result(Optional.of(report), isDryRun).withWarnings(warnings));
+                if (isDryRun) {
+                    succeed.accept(preview(request));
+                } else {
+                    Objects.requireNonNull(turn).requireHeld();
+                    refuseDuringRollout(diff); // a plain rollout takes no turn
+                    submit(request, answer, succeed);
+                }
+            });
         });
+    }
+
+    /// @param next gets the warnings, on the event loop
+    private void checkReaders(RolloutRequest request, Answer<?> answer, Consumer<List<String>> next) {
+        DeployReaders readers = new DeployReaders(requests.session());
+        Optional<UntestableKeyException> problem = rollouts.findUntestableKey(request);
+        if (problem.isPresent()) {
+            readers.refusal(problem.get()).thenAccept(answer::failed);
+        } else {
+            CompletableFuture<List<String>> warnings = readers.warnings(request);
+            requests.after(warnings, answer, () -> next.accept(warnings.resultNow()));
+        }
     }
 
     // --- checks

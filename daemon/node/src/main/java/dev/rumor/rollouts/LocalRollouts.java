@@ -15,6 +15,7 @@ import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
 import dev.rumor.usage.LocalUsers;
+import dev.rumor.usage.OpenQuestions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,9 @@ public final class LocalRollouts implements RolloutAccess.Local {
             PublishedCatalog catalog,
             CheckGates checks,
             RolloutMonitor monitor,
-            KeyUsers users) {}
+            OpenQuestions questions,
+            KeyUsers users,
+            DeployTurns turns) {}
 
     /// A rollout whose values this member shows.
     private record Shown(long mark, Duration soak) {}
@@ -72,8 +75,17 @@ public final class LocalRollouts implements RolloutAccess.Local {
     public void connect(KeyValues keys, ServiceEngine services, MemberQueries queries) {
         CheckResults results = services.local().results();
         CheckGates checks = new CheckGates(name, results, keys.map());
-        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, loop);
-        parts = new Parts(keys.rollouts(), services.catalog(), checks, new RolloutMonitor(keys, loop, log), users);
+        OpenQuestions questions = new OpenQuestions(queries, loop);
+        DeployTurns turns = new DeployTurns(queries, questions, keys, loop);
+        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions);
+        parts = new Parts(
+                keys.rollouts(),
+                services.catalog(),
+                checks,
+                new RolloutMonitor(keys, loop, log),
+                questions,
+                users,
+                turns);
         results.setListener(this::gateChanged);
     }
 
@@ -85,10 +97,15 @@ public final class LocalRollouts implements RolloutAccess.Local {
         return parts().monitor();
     }
 
+    public DeployTurns turns() {
+        return parts().turns();
+    }
+
     public void close(String reason) {
         isClosed = true;
         monitor().close(reason);
-        users().close();
+        parts().questions().close();
+        turns().close();
     }
 
     // --- users
@@ -112,6 +129,11 @@ public final class LocalRollouts implements RolloutAccess.Local {
         return first.isEmpty()
                 ? first
                 : OptionalLong.of(first.getAsLong() - parts().access().toNanoTime(0));
+    }
+
+    @Override
+    public boolean hasOtherReader(String key, List<String> names) {
+        return localUsers.hasOtherReader(key, names);
     }
 
     // --- gates

@@ -232,6 +232,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Versions versions -> greet(id, versions);
             case Request.Usage usage ->
                 answerLarge(id, session.usage(usage.key(), usage.isPrefix()), result -> new Reply.Usage(id, result));
+            case Request.Forget forget ->
+                answerLarge(
+                        id,
+                        session.forgetReader(forget.key(), forget.isPrefix(), forget.client(), forget.host()),
+                        hosts -> new Reply.Forgotten(id, hosts));
             case Request.Schemas _ -> answerLarge(id, session.schemas().list(), rules -> new Reply.Schemas(id, rules));
             case Request.SetSchema set -> setSchema(id, set, set.waitFor());
             case Request.DeleteSchema delete -> deleteSchema(id, delete, delete.waitFor());

@@ -12,6 +12,10 @@ record Interest(String client, String key, boolean isPrefix) implements Comparab
                 .toList();
     }
 
+    boolean isAllKeys() {
+        return isPrefix && key.isEmpty();
+    }
+
     boolean covers(Interest other) {
         return isPrefix && client.equals(other.client) && other.key.startsWith(key);
     }

@@ -9,6 +9,7 @@ import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
+import dev.rumor.wire.ForgetCodec;
 import dev.rumor.wire.UsageCodec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -96,6 +98,11 @@ public final class LocalUsers {
         return staged.first(key);
     }
 
+    /// See [dev.rumor.state.rollout.RolloutHost#hasOtherReader].
+    public boolean hasOtherReader(String key, List<String> names) {
+        return staged.hasOtherReader(key, names);
+    }
+
     /// The strongest use of each key.
     List<Use> uses(List<String> keys) {
         NavigableMap<String, Use> uses = new TreeMap<>();
@@ -110,7 +117,7 @@ public final class LocalUsers {
                 .flatMap(use -> use.interests().stream())
                 .distinct()
                 .forEach(each -> raise(uses, each, Use.COMMAND));
-        table.rows().forEach(row -> raise(uses, row.interest(), row.use()));
+        table.rows().forEach(row -> raise(uses, row.interest(), row.useInRollouts()));
         return keys.stream().map(uses::get).toList();
     }
 
@@ -123,6 +130,21 @@ public final class LocalUsers {
                 each.setValue(use);
             }
         }
+    }
+
+    /// A row that is wider than the rights stays, because it also protects the keys of others.
+    ForgetCodec.Result forget(ForgetCodec.Order order) {
+        Predicate<Interest> matches =
+                each -> each.client().equals(order.client()) && each.overlaps(order.key(), order.isPrefix());
+        if (open.stream().flatMap(read -> read.interests.get().stream()).anyMatch(matches)) {
+            return ForgetCodec.Result.WATCHING;
+        } else if (table.rows().stream()
+                .map(UsageTable.Row::interest)
+                .filter(matches)
+                .anyMatch(each -> !each.key().startsWith(order.writable()))) {
+            return ForgetCodec.Result.DENIED;
+        }
+        return table.forget(matches) ? ForgetCodec.Result.FORGOTTEN : ForgetCodec.Result.NO_READS;
     }
 
     KeyUsage.Host clients(UsageCodec.ClientsQuestion question, ShownKeys shown) {

@@ -27,14 +27,14 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
         table.note(new Interest(name, key, false), SeenValues.of(value));
         AttributedValue shown = staged.find(key);
         if (shown != null) {
-            stagedReads.received(shown.value());
+            received(shown.value());
         }
     }
 
     @Override
     public <T> Iterator<T> listed(String prefix, StagedKeys staged, Iterator<T> values, Function<T, KeyValue> toValue) {
-        note(prefix, null);
-        visible(prefix, staged).forEach(stagedReads::received);
+        note(prefix);
+        visible(prefix, staged).forEach(this::received);
         return new Iterator<>() {
             private final SeenValues.Builder seen = new SeenValues.Builder();
 
@@ -42,7 +42,7 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
             public boolean hasNext() {
                 boolean hasNext = values.hasNext();
                 if (!hasNext) {
-                    note(prefix, seen.build());
+                    noteEnd(prefix, seen.build());
                 }
                 return hasNext;
             }
@@ -58,8 +58,8 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
 
     @Override
     public void listedNames(String prefix, StagedKeys staged) {
-        note(prefix, null);
-        visible(prefix, staged).filter(KeyValue::isDeleted).forEach(stagedReads::received);
+        note(prefix);
+        visible(prefix, staged).filter(KeyValue::isDeleted).forEach(this::received);
     }
 
     @Override
@@ -74,17 +74,27 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
 
     @Override
     public Batches<KeyBatch> watched(Watch watch, Supplier<StagedKeys> staged, Batches<KeyBatch> batches) {
-        note(watch.prefix(), null);
+        note(watch.prefix());
         return new NotedBatches(watch, staged, batches);
+    }
+
+    private void received(KeyValue value) {
+        stagedReads.received(value, name);
     }
 
     private List<Interest> interests(String prefix) {
         return Interest.ofPrefix(name, prefix, client.rights());
     }
 
-    private void note(String prefix, @Nullable SeenValues seen) {
+    private void note(String prefix) {
+        interests(prefix).forEach(each -> table.note(each, null));
+    }
+
+    private void noteEnd(String prefix, SeenValues seen) {
         List<Interest> parts = interests(prefix);
-        parts.forEach(each -> table.note(each, parts.size() == 1 ? seen : null));
+        if (parts.size() == 1) {
+            table.noteEndOfList(parts.getFirst(), seen);
+        }
     }
 
     private Stream<KeyValue> visible(String prefix, StagedKeys staged) {
@@ -107,6 +117,7 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
             this.read = new OpenRead(() -> interests(watch.prefix()), false);
             if (watch.follows()) {
                 open.add(read);
+                read.interests.get().forEach(table::noteStillOpen);
             }
         }
 
@@ -127,17 +138,17 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
             isLive = event instanceof KeyEvent.Live;
             boolean isList = !watch.follows() && !watch.hasCursor();
             if (event instanceof KeyEvent.Changed(KeyValue value)) {
-                stagedReads.received(value);
+                received(value);
                 if (isList) {
                     seen.add(value);
                 }
             } else if (isLive && isList) {
-                note(watch.prefix(), seen.build());
+                noteEnd(watch.prefix(), seen.build());
             }
             // A snapshot has no event for a deletion, nor for a value that the cursor of the request contains.
             if (isLive && noted != staged.get()) {
                 noted = staged.get();
-                visible(watch.prefix(), noted).forEach(stagedReads::received);
+                visible(watch.prefix(), noted).forEach(ProgramReads.this::received);
             }
         }
 

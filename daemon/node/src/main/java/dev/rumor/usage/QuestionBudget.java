@@ -37,6 +37,11 @@ final class QuestionBudget<Q, A> {
         this.paidAt = clock.getAsLong();
     }
 
+    /// The earlier answers are outdated.
+    void clear() {
+        recent.clear();
+    }
+
     CompletableFuture<A> answer(Q question, int members, Supplier<CompletableFuture<A>> ask) {
         long now = clock.getAsLong();
         long debt = Math.max(0, paidAt - now);

@@ -5,15 +5,23 @@ import dev.rumor.client.RecordId;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.state.map.StagedValues;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// When a program has first received each staged value. Any thread can use this class.
 ///
 /// A reader passes the staged values of its own snapshot, so a read that races with the staging does not count.
 final class StagedReads {
 
+    /// More than a rollout can name as its services.
+    private static final int MAX_READERS = 64;
+
     private static final class FirstRead {
+        final Set<String> readers = ConcurrentHashMap.newKeySet();
         final RecordId id;
         volatile OptionalLong nanos = OptionalLong.empty();
 
@@ -53,9 +61,21 @@ final class StagedReads {
         return read == null ? OptionalLong.empty() : read.nanos;
     }
 
-    void received(KeyValue value) {
+    boolean hasOtherReader(String key, List<String> names) {
+        FirstRead read = reads.get(key);
+        return read != null
+                && read.readers.stream().anyMatch(each -> names.stream().noneMatch(each::equalsIgnoreCase));
+    }
+
+    void received(KeyValue value, String reader) {
         FirstRead read = reads.get(value.key());
-        if (read != null && read.id.equals(value.id()) && read.setOnce()) {
+        if (read == null || !read.id.equals(value.id())) {
+            return;
+        }
+        if (read.readers.size() < MAX_READERS) {
+            read.readers.add(reader.toLowerCase(Locale.ROOT));
+        }
+        if (read.setOnce()) {
             listener.run();
         }
     }

@@ -21,6 +21,9 @@ final class UsageFormat {
 
     private static final int VERSION = 1;
 
+    /// Replaces the byte 1 of a prefix if the row covers all keys and is no export. Release 0.4 reads both as true.
+    private static final int USES_ALL_KEYS = 2;
+
     /// The state of the table at the time of the write. The ordinal is part of the format.
     enum State {
         /// New rows were still arriving, so a crash has probably lost some.
@@ -53,7 +56,11 @@ final class UsageFormat {
     private static void write(Row row, @Nullable SeenValues seen, DataOutputStream out) throws IOException {
         out.writeUTF(row.interest().client());
         out.writeUTF(row.interest().key());
-        out.writeBoolean(row.interest().isPrefix());
+        if (row.interest().isAllKeys() && !row.isExport()) {
+            out.writeByte(USES_ALL_KEYS);
+        } else {
+            out.writeBoolean(row.interest().isPrefix());
+        }
         out.writeBoolean(row.isFolded());
         out.writeBoolean(row.use() != Use.READ);
         out.writeLong(row.lastMillis());
@@ -84,11 +91,15 @@ final class UsageFormat {
     }
 
     private static Row read(DataInputStream in) throws IOException {
-        Interest interest = new Interest(in.readUTF(), in.readUTF(), in.readBoolean());
+        String client = in.readUTF();
+        String key = in.readUTF();
+        int extent = in.readByte();
+        Interest interest = new Interest(client, key, extent != 0);
         boolean isFolded = in.readBoolean();
+        boolean isExport = interest.isAllKeys() && !isFolded && extent != USES_ALL_KEYS;
         Use use = in.readBoolean() ? Use.POLL : Use.READ;
         long lastMillis = in.readLong();
-        return new Row(interest, isFolded, use, lastMillis, in.readBoolean() ? readSeen(in) : null);
+        return new Row(interest, isFolded, isExport, use, lastMillis, in.readBoolean() ? readSeen(in) : null);
     }
 
     private static SeenValues readSeen(DataInputStream in) throws IOException {

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,20 @@ final class UsageTable {
     /// The first read after this time is saved at once. Other repeated reads wait for the periodic save.
     private static final long IDLE_MILLIS = Duration.ofDays(1).toMillis();
 
+    /// @param isExport whether the client lists all keys, and has never watched them
     /// @param seen null if it is not known
     record Row(
             Interest interest,
             boolean isFolded,
+            boolean isExport,
             Use use,
             long lastMillis,
-            @Nullable SeenValues seen) {}
+            @Nullable SeenValues seen) {
+
+        Use useInRollouts() {
+            return isExport && use == Use.READ ? Use.EXPORT : use;
+        }
+    }
 
     /// Of two concurrent reads, either one can count as the last.
     private static final class Reads {
@@ -53,6 +61,7 @@ final class UsageTable {
         volatile long burstMillis;
         volatile long blockedMillis;
         volatile boolean isRepeated;
+        volatile boolean isExport;
         volatile @Nullable SeenValues seen;
 
         Reads(long millis) {
@@ -113,16 +122,33 @@ final class UsageTable {
         }
     }
 
+    /// A list that takes long is still one read.
+    void noteEndOfList(Interest interest, SeenValues seen) {
+        Reads reads = find(limitClients(interest));
+        if (reads != null) {
+            reads.seen = seen;
+        }
+    }
+
     void noteEndOfBlockedQuery(Interest interest) {
-        touch(interest).blockedMillis = now();
+        touchWatched(interest).blockedMillis = now();
     }
 
     void noteStillOpen(Interest interest) {
-        touch(interest);
+        touchWatched(interest);
     }
 
     void noteEndOfWatcher(Interest interest) {
-        touch(interest).isRepeated = false;
+        touchWatched(interest).isRepeated = false;
+    }
+
+    private Reads touchWatched(Interest interest) {
+        Reads reads = touch(interest);
+        if (reads.isExport) {
+            reads.isExport = false;
+            listener.run();
+        }
+        return reads;
     }
 
     private Reads touch(Interest interest) {
@@ -171,6 +197,7 @@ final class UsageTable {
         Reads reads = find(interest);
         if (reads == null) {
             reads = new Reads(now);
+            reads.isExport = interest.isAllKeys();
             exact.put(interest, reads);
             addClient(interest.client());
         }
@@ -213,6 +240,18 @@ final class UsageTable {
         sorted.add(prefix);
     }
 
+    /// Returns whether the table had such a row.
+    synchronized boolean forget(Predicate<Interest> condition) {
+        int before = size();
+        exact.keySet().removeIf(condition);
+        folded.keySet().removeIf(condition);
+        if (size() == before) {
+            return false;
+        }
+        listener.run();
+        return true;
+    }
+
     synchronized void expire() {
         long oldest = now() - RETENTION_MILLIS;
         exact.values().removeIf(each -> each.lastMillis < oldest);
@@ -225,10 +264,10 @@ final class UsageTable {
     synchronized List<Row> rows() {
         long now = now();
         List<Row> rows = new ArrayList<>();
-        exact.forEach(
-                (interest, reads) -> rows.add(new Row(interest, false, reads.use(now), reads.lastMillis, reads.seen)));
+        exact.forEach((interest, reads) ->
+                rows.add(new Row(interest, false, reads.isExport, reads.use(now), reads.lastMillis, reads.seen)));
         // Frequent reads within a prefix say nothing about one of its keys.
-        folded.forEach((interest, reads) -> rows.add(new Row(interest, true, Use.READ, reads.lastMillis, null)));
+        folded.forEach((interest, reads) -> rows.add(new Row(interest, true, false, Use.READ, reads.lastMillis, null)));
         rows.removeIf(each -> now - each.lastMillis() > RETENTION_MILLIS);
         return rows;
     }
@@ -239,6 +278,7 @@ final class UsageTable {
         for (Row row : rows) {
             Reads reads = new Reads(row.lastMillis());
             reads.seen = row.seen();
+            reads.isExport = row.isExport();
             reads.isRepeated = row.use() != Use.READ;
             (row.isFolded() ? folded : exact).put(row.interest(), reads);
         }

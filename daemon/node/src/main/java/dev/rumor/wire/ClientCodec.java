@@ -88,6 +88,7 @@ public final class ClientCodec {
             case USAGE ->
                 new Request.Usage(
                         id, request.getUsage().getKey(), request.getUsage().getPrefix());
+            case FORGET -> ForgetCodec.decode(id, request.getForget());
             case SCHEMA -> SchemaCodec.decode(id, request.getSchema());
             case MEMBERS -> new Request.Members(id);
             case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
@@ -123,7 +124,7 @@ public final class ClientCodec {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, deployment, usage, schema, diagnosis, doctor, watcher and backup",
+                                + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher and backup",
                         0));
         };
     }
@@ -304,6 +305,7 @@ public final class ClientCodec {
             case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());
             case Reply.Deployed deployed -> message.setRollout(DeployMapper.toProtobuf(deployed.result()));
             case Reply.Usage usage -> message.setUsage(UsageMapper.toProtobuf(usage.usage()));
+            case Reply.Forgotten forgotten -> message.getForgetBuilder().addAllHosts(forgotten.hosts());
             case Reply.Schemas list -> message.setSchema(SchemaCodec.encode(list));
             case Reply.SchemaSet set -> message.setSchema(SchemaMapper.toProtobuf(set.report(), set.waitFor()));
             case Reply.SchemaDeleted deleted -> message.setSchema(SchemaCodec.encode(deleted));

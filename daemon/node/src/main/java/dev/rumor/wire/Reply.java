@@ -120,6 +120,8 @@ public sealed interface Reply {
 
     record Usage(long id, KeyUsage usage) implements Reply {}
 
+    record Forgotten(long id, List<String> hosts) implements Reply {}
+
     record Schemas(long id, List<SchemaRule> rules) implements Reply {}
 
     record SchemaSet(long id, SchemaReport report, Wait waitFor) implements Reply {}

@@ -142,6 +142,8 @@ public sealed interface Request {
 
     record Usage(long id, String key, boolean isPrefix) implements Request {}
 
+    record Forget(long id, String key, boolean isPrefix, String client, String host) implements Request {}
+
     record Schemas(long id) implements Request {}
 
     record SetSchema(long id, SchemaRule rule, String message, Wait waitFor) implements Request {}

@@ -7,6 +7,9 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.peer.v2.ClientsQuery;
+import dev.rumor.proto.peer.v2.ForgetQuery;
+import dev.rumor.proto.peer.v2.TurnAnswer;
+import dev.rumor.proto.peer.v2.TurnQuery;
 import dev.rumor.proto.peer.v2.UsesQuery;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.usage.Use;
@@ -26,10 +29,14 @@ public final class UsageCodec {
     private static final int HOST_BYTES = 32;
 
     /// The index is the code in an answer.
-    private static final List<Use> USES = List.of(Use.NONE, Use.UNKNOWN, Use.READ, Use.POLL, Use.WATCH, Use.COMMAND);
+    private static final List<Use> USES =
+            List.of(Use.NONE, Use.UNKNOWN, Use.READ, Use.POLL, Use.WATCH, Use.COMMAND, Use.EXPORT);
 
     private static final FieldLimits LIMITS = new FieldLimits(UsageReply.getDescriptor())
             .with(UsageReply.Host.getDescriptor(), UsageReply.Host.CLIENTS_FIELD_NUMBER, MAX_ITEMS)
+            .with(TurnQuery.getDescriptor(), TurnQuery.PREFIX_FIELD_NUMBER, 1)
+            .with(TurnAnswer.getDescriptor(), TurnAnswer.LAST_WRITE_FIELD_NUMBER, 1)
+            .with(ForgetQuery.getDescriptor(), ForgetQuery.KEY_FIELD_NUMBER, 1)
             .with(UsesQuery.getDescriptor(), UsesQuery.KEYS_FIELD_NUMBER, MAX_ITEMS)
             .with(ClientsQuery.getDescriptor(), ClientsQuery.READABLE_FIELD_NUMBER, MAX_ITEMS);
 
@@ -109,7 +116,7 @@ public final class UsageCodec {
                 .map(host -> new KeyUsage.Host(name, host.state(), host.clients(), host.isTruncated()));
     }
 
-    private static <M extends com.google.protobuf.Message> Optional<M> parse(
+    static <M extends com.google.protobuf.Message> Optional<M> parse(
             byte[] content, Parser<M> parser, Descriptor type) {
         try {
             return Optional.of(ProtobufCodec.parse(ByteBuffer.wrap(content), parser, LIMITS, type));

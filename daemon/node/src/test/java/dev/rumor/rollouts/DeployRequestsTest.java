@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Address;
+import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.DeployPlan;
@@ -24,7 +25,9 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.Coverage;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -34,10 +37,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Deployments through the Java APIs. The tests share two nodes, and each uses its own keys. On both nodes, a watcher
 /// accepts all values below `used/`.
@@ -47,12 +56,13 @@ class DeployRequestsTest {
     private static final ConnectOptions OPTIONS = ConnectOptions.of(Duration.ofMinutes(1));
     private static final List<KeyWatch> GATES = new ArrayList<>();
     private static Rumor node;
+    private static Rumor second;
     private static RumorClient client;
 
     @BeforeAll
     static void start() throws IOException {
         node = NODES.start("first");
-        Rumor second = NODES.start("second", node);
+        second = NODES.start("second", node);
         for (Rumor each : List.of(node, second)) {
             until(() -> TestNodes.seesCompleteCluster(each, 2)
                     && each.versions().cluster().equals("0.5"));
@@ -186,6 +196,76 @@ class DeployRequestsTest {
 
         assertThat(result.changes()).containsExactly(set("big/0", "new"), KeyChange.delete("big/4999"));
         assertThat(result.unchanged()).isEqualTo(4_998);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"used/race/,false", "used/pruned/,true", "race/,false", "pruned/,true"})
+    void concurrentDeploymentsLeaveTheKeysOfOneThatHasSucceeded(String folder, boolean prunes) {
+        for (int round = 0; round < 3; round++) {
+            String prefix = folder + round + "/";
+            write(set(prefix + "a", "0"), set(prefix + "b", "0"));
+            List<String> one = prunes ? List.of("a=0", "b=0", "c=1") : List.of("a=1", "b=0");
+            List<String> other = prunes ? List.of("a=0", "b=0", "d=1") : List.of("a=0", "b=1");
+
+            var jobs = Map.of(
+                    one, job(node, prefix, one, prunes), other, job(round == 0 ? node : second, prefix, other, prunes));
+
+            var succeeded =
+                    jobs.keySet().stream().filter(each -> jobs.get(each).join()).toList();
+            second.write(List.of(set("barrier", "")), Wait.all(Duration.ofMinutes(1)))
+                    .join();
+            assertThat(succeeded).contains(values(prefix));
+        }
+    }
+
+    private static CompletableFuture<Boolean> job(Rumor at, String prefix, List<String> files, boolean prunes) {
+        DeployPlan plan = quick(files.stream()
+                .map(each -> set(prefix + each.charAt(0), each.substring(2)))
+                .toArray(KeyChange[]::new));
+        return at.deploy(prunes ? plan.prune(prefix) : plan)
+                .thenCompose(started -> at.awaitRolloutReport(id(started)))
+                .thenApply(RolloutReport::hasSucceeded)
+                .exceptionally(refusal -> {
+                    assertThat(refusal).hasMessageContaining("is already changing");
+                    return false;
+                });
+    }
+
+    @Test
+    void concurrentLargeDeploymentsDoNotBothSucceedWithAMixture() {
+        List<KeyChange> old = IntStream.range(0, 5_000)
+                .mapToObj(k -> set("large/" + k, "old"))
+                .toList();
+        client.write(old.subList(0, 2_500), Wait.local());
+        client.write(old.subList(2_500, 5_000), Wait.local());
+
+        List<CompletableFuture<Boolean>> jobs = Stream.of(0, 1)
+                .map(k -> CompletableFuture.supplyAsync(() -> deploysChangeOf(k, old), Thread::startVirtualThread))
+                .toList();
+
+        long succeeded = jobs.stream().filter(CompletableFuture::join).count();
+        assertThat(succeeded == 2 && values("large/").containsAll(List.of("0=new", "1=new")))
+                .isFalse();
+    }
+
+    private static boolean deploysChangeOf(int index, List<KeyChange> old) {
+        List<KeyChange> files = new ArrayList<>(old);
+        files.set(index, set(old.get(index).key(), "new"));
+        try (RumorClient job = RumorClient.connect(node.address(), OPTIONS, ClientIdentity.INSPECTING)) {
+            return job.awaitRolloutReport(id(job.deploy(quick().changes(files))), report -> {})
+                    .hasSucceeded();
+        } catch (RumorException refusal) {
+            assertThat(refusal).hasMessageFindingMatch("deploy again|is already changing");
+            return false;
+        }
+    }
+
+    @Test
+    void concurrentDeploymentsOfDifferentKeysAllSucceed() {
+        assertThat(IntStream.range(0, 6)
+                        .mapToObj(k -> job(k % 2 == 0 ? node : second, "teams/" + k + "/", List.of("a=1"), true))
+                        .toList())
+                .allMatch(CompletableFuture::join);
     }
 
     @Test
@@ -334,5 +414,61 @@ class DeployRequestsTest {
                         .hasSucceeded())
                 .isTrue();
         assertThat(alone.versions().cluster()).isEqualTo("0.4");
+    }
+
+    @Test
+    void aListOfAllKeysCausesOnlyAWarning() {
+        session(second, "admin").named("backup").list("").join();
+
+        DeployResult started = client.deploy(quick(set("exported/a", "1")));
+
+        assertThat(started.warnings()).singleElement().asString().contains("'backup' on second");
+        assertThat(node.awaitRolloutReport(id(started)).join().hasSucceeded()).isTrue();
+        assertThat(client.forgetReader("", true, "backup", "")).containsExactly("second");
+    }
+
+    @Test
+    void aRefusalNamesTheReaderAndTheRightToSetRemovesItFromAnyHost() {
+        session(second, "admin").named("curl").list("once/").join();
+        session(second, "admin").named("curl").get("elsewhere", "").join();
+        DeployPlan plan = quick(set("once/a", "1"));
+        assertFails(session(node, "deploy once/").forgetReader("once/a", false, "curl", ""), ErrorCode.DENIED, "'set'");
+        assertFails(session(node, "set once/a").forgetReader("once/a", false, "curl", ""), ErrorCode.DENIED, "wider");
+        assertThat(client.forgetReader("once/a", false, "curl", "first")).isEmpty();
+        assertThat(client.forgetReader("once/a", false, "other", "")).isEmpty();
+        assertRefused(plan, ErrorCode.INVALID, "'curl' on second (read of once/* at ");
+
+        assertThat(session(node, "set once/")
+                        .forgetReader("once/a", false, "curl", "")
+                        .join())
+                .containsExactly("second");
+
+        complete(plan);
+        assertRefused(quick(set("elsewhere", "1")), ErrorCode.INVALID, "--forget");
+    }
+
+    @Test
+    void onlyTheRightToSetCanLeaveOutAnotherServiceThatReads() throws IOException {
+        Rumor exporter = NODES.start("exporter");
+        Rumor web = NODES.start("web", exporter);
+        until(() -> Stream.of(exporter, web)
+                .allMatch(each -> each.versions().cluster().equals("0.5")));
+        CheckDefinition check = CheckDefinition.ttl(Duration.ofMinutes(1));
+        exporter.register(ServiceDefinition.of("exporter", 80).withCheck(check)).join();
+        web.register(ServiceDefinition.of("web", 80).withCheck(check)).join();
+        session(web, "admin").watch("shop/", "", true).join();
+        DeployPlan plan = DeployPlan.of(List.of(set("shop/rate", "1"))).services(List.of("exporter"));
+        Function<String, Set<String>> hosts = rules -> session(exporter, rules)
+                .rollouts()
+                .plan(plan, "")
+                .join()
+                .rollout()
+                .orElseThrow()
+                .roles()
+                .keySet();
+
+        until(() -> hosts.apply("deploy shop/").contains("web"));
+
+        assertThat(hosts.apply("admin")).containsExactly("exporter");
     }
 }

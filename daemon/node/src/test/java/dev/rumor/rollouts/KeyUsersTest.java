@@ -190,6 +190,8 @@ class KeyUsersTest {
         nextCursor(session(canary, "get s/watch/gone").watch("s/", "", false).join());
 
         assertThat(received(keys)).containsExactly(keys[0], keys[1], keys[2]);
+        assertThat(Stream.of(keys).filter(key -> canary.host().api().rollouts().hasOtherReader(key, List.of("Web"))))
+                .containsExactly(keys[1], keys[2]);
         assertThat(clients(keys[0], "admin")).extracting(Client::received).containsExactly(Received.STAGED);
         web.rollouts().abort(id, "").join();
         until(() -> received(keys).findAny().isEmpty());
@@ -240,5 +242,24 @@ class KeyUsersTest {
             assertThat(ask(node, "a").join().get("alone")).containsExactly(Use.UNKNOWN);
             assertThat(host(node, "a", "admin").state()).isEqualTo(HostState.INCOMPLETE);
         }
+    }
+
+    @Test
+    void forgettingFailsWhileAMemberCanStillHaveTheReader(@TempDir Path directory) throws IOException {
+        Rumor node = NODES.start("stays");
+        Session admin = session(node, "admin").named("web");
+        Batches<KeyBatch> watcher = admin.watch("f/", "", true).join();
+        assertFails(admin.forgetReader("f/a", false, "web", ""), ErrorCode.CONDITION_FAILED, "stop it first");
+        assertFails(admin.forgetReader("f/a", false, "web", "typo"), ErrorCode.INVALID, "typo");
+        watcher.close();
+        try (Rumor _ = NODES.start(
+                "stops",
+                Map.of("ephemeral", "false", "data-dir", directory.toString(), "seeds", TestNodes.address(node)))) {
+            until(() -> TestNodes.seesCompleteCluster(node, 2));
+        }
+
+        assertFails(
+                admin.forgetReader("f/a", false, "web", ""), ErrorCode.OUTCOME_UNKNOWN, "on stays, but not on stops");
+        assertThat(node.forgetReader("f/a", false, "web", "stays").join()).isEmpty();
     }
 }

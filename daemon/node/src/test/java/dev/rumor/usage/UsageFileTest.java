@@ -47,7 +47,7 @@ class UsageFileTest {
                 .until(() -> load(disk.read(UsageFile.NAME), false).isComplete());
 
         assertThat(load(disk.read(UsageFile.NAME), false).rows())
-                .containsExactly(new UsageTable.Row(READ, false, Use.READ, 1_000_000, null));
+                .containsExactly(new UsageTable.Row(READ, false, false, Use.READ, 1_000_000, null));
         file.close();
         assertThat(load(disk.read(UsageFile.NAME), false).rows()).isEqualTo(table.rows());
     }
@@ -79,5 +79,15 @@ class UsageFileTest {
         new UsageFile(Disk.of(directory), table, NOPLogger.NOP_LOGGER).close();
 
         await().until(() -> Files.notExists(outdated));
+    }
+
+    @Test
+    void anEndedWatcherOfAllKeysIsNoExportAfterARestart() throws IOException {
+        table.note(new Interest("backup", "", true), null);
+        table.noteEndOfWatcher(new Interest("watcher", "", true));
+
+        assertThat(load(saved(State.FINAL), false).rows())
+                .extracting(row -> row.interest().client() + " " + row.useInRollouts())
+                .containsExactlyInAnyOrder("backup EXPORT", "watcher READ", "web READ");
     }
 }

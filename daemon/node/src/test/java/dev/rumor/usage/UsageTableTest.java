@@ -84,4 +84,19 @@ class UsageTableTest {
         now += UsageTable.RETENTION_MILLIS;
         assertThat(table.isComplete()).isTrue();
     }
+
+    @Test
+    void aSlowListOfAllKeysInEachNightIsAnExportButPollingIsNot() {
+        Interest all = new Interest("backup", "", true);
+        for (int night = 0; night < 3; night++) {
+            now += Duration.ofDays(1).toMillis();
+            table.note(all, null);
+            now += 5_000;
+            table.noteEndOfList(all, SeenValues.NONE);
+            assertThat(users("a")).extracting(Row::useInRollouts).containsExactly(Use.EXPORT);
+        }
+        table.note(all, null);
+        table.note(new Interest("web", "a", true), null);
+        assertThat(users("a")).extracting(Row::useInRollouts).containsExactlyInAnyOrder(Use.POLL, Use.READ);
+    }
 }

@@ -249,7 +249,7 @@ class ClientCodecTest {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, deployment, usage, schema, diagnosis, doctor, watcher and backup",
+                                + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher and backup",
                         0)));
     }
 

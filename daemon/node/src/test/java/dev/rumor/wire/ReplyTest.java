@@ -143,6 +143,7 @@ class ReplyTest {
                 new Reply.Deployed(
                         52, new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false)),
                 new Reply.Usage(80, usage()),
+                new Reply.Forgotten(84, List.of("db")),
                 new Reply.Schemas(81, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
                 new Reply.SchemaSet(82, new SchemaReport(written, 3, 2, 1, violations), WAIT),
                 new Reply.SchemaDeleted(83, Optional.of(written), WAIT));

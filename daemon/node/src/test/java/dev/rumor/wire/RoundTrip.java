@@ -146,6 +146,12 @@ public final class RoundTrip {
             case Request.Watch watch -> request.setWatch(watch(watch));
             case Request.Usage usage ->
                 request.getUsageBuilder().setKey(usage.key()).setPrefix(usage.isPrefix());
+            case Request.Forget forget ->
+                request.getForgetBuilder()
+                        .setKey(forget.key())
+                        .setPrefix(forget.isPrefix())
+                        .setClient(forget.client())
+                        .setHost(forget.host());
             case Request.Schemas list -> request.getSchemaBuilder().setList(true);
             case Request.SetSchema set ->
                 request.setSchema(

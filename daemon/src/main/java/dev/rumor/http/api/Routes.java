@@ -93,7 +93,7 @@ public final class Routes {
         StaticPages pages = new StaticPages();
         String[] setParameters = {"ttl", "flags", "while_up", "wait", "within", "message", "author"};
         List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
-        List<Route> usage = new UsageEndpoint(sessions).routes();
+        List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> others = List.of(
                 Route.write(

@@ -1231,6 +1231,22 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: forgetPrefixReader
+      tags: [keys]
+      summary: Make the members forget that a client has read keys with a prefix. Needs the right `set`.
+      parameters:
+        - { $ref: "#/components/parameters/keyPrefix" }
+        - { name: client, in: query, required: true, description: The name of the client., schema: { type: string } }
+        - { name: host, in: query, description: Only on this member., schema: { type: string } }
+      responses:
+        "200": { $ref: "#/components/responses/Forgotten" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/usage/{key}:
     get:
       operationId: usage
@@ -1243,6 +1259,22 @@ paths:
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: forgetReader
+      tags: [keys]
+      summary: Make the members forget that a client has read a key. Needs the right `set`.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+        - { name: client, in: query, required: true, description: The name of the client., schema: { type: string } }
+        - { name: host, in: query, description: Only on this member., schema: { type: string } }
+      responses:
+        "200": { $ref: "#/components/responses/Forgotten" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/schemas:
@@ -1758,6 +1790,16 @@ components:
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Usage" }
+    Forgotten:
+      description: No chosen member has such reads any more.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [forgotten_on]
+            properties:
+              forgotten_on: { type: array, items: { type: string }, description: The members that had such reads. }
+            additionalProperties: false
     Stored:
       description: This node has stored the change.
       content:
@@ -2359,6 +2401,7 @@ components:
           description: The stable values that the deployment replaces or deletes.
           type: array
           items: { $ref: "#/components/schemas/KeyValue" }
+        warnings: { type: array, items: { type: string }, description: Readers that the deployment does not wait for. }
         rollout:
           description: Missing if no value differs. After a dry run, it shows the chosen hosts, and no node knows its id.
           $ref: "#/components/schemas/Rollout"

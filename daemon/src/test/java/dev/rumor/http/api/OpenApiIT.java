@@ -240,6 +240,10 @@ class OpenApiIT {
         }
         get(node, "/v1/usage", "/v1/usage?prefix=f/", 200);
         get(node, "/v1/usage/{key}", "/v1/usage/", 400);
+        assertThat(List.of(
+                        send(node, "DELETE", "/v1/usage", "/v1/usage?prefix=f/&client=curl", ""),
+                        send(node, "DELETE", "/v1/usage/{key}", "/v1/usage/f/a?client=curl", "")))
+                .allMatch(each -> each.statusCode() == 200);
     }
 
     private void change(Rumor node, String method, String path, String id, String body) {

@@ -93,6 +93,9 @@ public final class DeployCommand extends RolloutCommand {
         }
         RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hide.values()).print(result));
         result.rollout().ifPresent(report -> {
+            if (!json) {
+                result.warnings().forEach(warning -> stdio.printError("warning: " + warning));
+            }
             stages.warnOfUnselectedHosts(stdio);
             if (!dryRun) {
                 follow(report, true);

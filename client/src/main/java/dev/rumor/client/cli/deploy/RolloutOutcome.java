@@ -9,6 +9,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.text.HiddenValues;
+import dev.rumor.client.text.ReaderText;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +48,21 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
                 && !end.coverage().isEmpty()) {
             explainFailure(end);
         }
+        // A deployment that waits for a read ends at its deadline.
+        if (end.status().state() == RolloutStatus.State.ABORTED
+                && end.status().reason().contains("waiting for a read")) {
+            end.keys(RolloutReport.Coverage.UNTESTED).stream().findFirst().ifPresent(this::nameReaders);
+        }
         throw RumorException.failed(RolloutText.result(end));
+    }
+
+    private void nameReaders(String key) {
+        try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(key, false))) {
+            call.await(USAGE_TIME)
+                    .ifPresent(usage -> stdio.printError("'" + key + "' is untested; " + ReaderText.advice(usage)));
+        } catch (RumorException e) {
+            stdio.printError("cannot ask for the readers of '" + key + "': " + e.getMessage());
+        }
     }
 
     /// JSON has the same facts, and its result remains the last line.

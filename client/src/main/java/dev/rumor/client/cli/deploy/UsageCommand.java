@@ -3,13 +3,14 @@ package dev.rumor.client.cli.deploy;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.KeyUsage;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.UsageJson;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public final class UsageCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
     private @Nullable String key;
     private @Nullable String prefix;
+    private @Nullable String forgotten;
+    private @Nullable String host;
     private boolean json;
 
     public UsageCommand(Stdio stdio) {
@@ -47,6 +50,14 @@ public final class UsageCommand implements Callable<Integer> {
                         named("--prefix", "PREFIX", "All keys that begin with this text."),
                         text -> text,
                         text -> prefix = text)
+                .option(
+                        named("--forget", "CLIENT", "Forget these reads of a client. Needs the right set."),
+                        text -> text,
+                        text -> forgotten = text)
+                .option(
+                        named("--host", "NAME", "With --forget: only on this member."),
+                        text -> text,
+                        text -> host = text)
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
                         positional(0, "KEY", false, "A key, or a prefix that ends with /."),
@@ -61,15 +72,27 @@ public final class UsageCommand implements Callable<Integer> {
         if (asked == null || key != null && prefix != null) {
             throw new ParameterException(spec.commandLine(), "usage needs either KEY or --prefix");
         }
+        if (host != null && (forgotten == null || host.isEmpty())) {
+            throw new ParameterException(spec.commandLine(), "--host needs --forget and the name of a member");
+        }
+        boolean isPrefix = prefix != null || asked.endsWith("/");
         try (RumorClient client = node.connect()) {
-            KeyUsage usage = client.usage(asked, prefix != null || asked.endsWith("/"));
-            if (json) {
-                stdio.out().println(UsageJson.format(usage));
+            if (forgotten != null) {
+                printForgotten(forgotten, client.forgetReader(asked, isPrefix, forgotten, host == null ? "" : host));
+            } else if (json) {
+                stdio.out().println(UsageJson.format(client.usage(asked, isPrefix)));
             } else {
-                UsagePrinter.print(usage, stdio.out());
+                UsagePrinter.print(client.usage(asked, isPrefix), stdio.out());
             }
         }
         stdio.out().flush();
         return ExitCode.DONE.number();
+    }
+
+    private void printForgotten(String client, List<String> hosts) {
+        String text = hosts.isEmpty()
+                ? "nothing to forget: no such read of '" + client + "' is noted"
+                : "forgot '" + client + "' on " + RolloutText.list(hosts);
+        stdio.out().println(json ? UsageJson.forgotten(hosts) : TerminalText.escape(text));
     }
 }

@@ -156,7 +156,7 @@ public final class MemberQueries {
         void awaitAll() {
             awaited.add(self().name());
             for (MemberStatus each : members()) {
-                if (canAnswer(each)) {
+                if (canAnswer(each) && question.topic().isKnownTo(each.member())) {
                     awaited.add(each.member().name());
                     hasIndirectMembers |= each.reachability() == Reachability.INDIRECT;
                 }

@@ -1,15 +1,30 @@
 package dev.rumor.protocol.query;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 
 /// One question to all members, and the receiver of their answers.
 public interface Question {
 
     /// The ordinal is part of the protocol.
     enum Topic {
-        FINDINGS,
-        USES,
-        CLIENTS
+        FINDINGS(4),
+        USES(4),
+        CLIENTS(4),
+        TURN(5),
+        FORGET(5);
+
+        private final ClusterVersion since;
+
+        Topic(int minorVersion) {
+            this.since = new ClusterVersion(0, minorVersion);
+        }
+
+        /// A member forwards a question with an unknown topic, and does not answer it.
+        public boolean isKnownTo(Member member) {
+            return !ClusterVersion.supportedBy(member.software()).isBefore(since);
+        }
     }
 
     Topic topic();

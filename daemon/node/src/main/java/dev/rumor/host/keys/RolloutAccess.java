@@ -7,11 +7,13 @@ import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.rollout.UntestableKeyException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,6 +67,11 @@ public final class RolloutAccess {
         return engine.hasPurgedPlan(key);
     }
 
+    /// See [RolloutEngine#lastOwnWrite].
+    public Optional<WriteVersion> lastOwnWrite(String prefix) {
+        return engine.lastOwnWrite(prefix);
+    }
+
     public RolloutEngine.Preview preview(RolloutRequest request) {
         return engine.preview(request);
     }
@@ -72,6 +79,11 @@ public final class RolloutAccess {
     /// See [RolloutEngine#hasWeakerStages].
     public boolean hasWeakerStages(RolloutRequest request, List<String> defaultStages) {
         return engine.hasWeakerStages(request, defaultStages);
+    }
+
+    /// See [RolloutEngine#findUntestableKey].
+    public Optional<UntestableKeyException> findUntestableKey(RolloutRequest request) {
+        return engine.findUntestableKey(request);
     }
 
     public StagedValues staged() {

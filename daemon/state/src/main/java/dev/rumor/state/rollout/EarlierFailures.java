@@ -77,10 +77,10 @@ final class EarlierFailures {
         if (items.stream().anyMatch(this::isRepeated)) {
             withSomeValues.add(target.origin().name());
         }
+        boolean testsNoKey = IntStream.range(0, items.size()).noneMatch(target.groups()::canTest);
         if (mayHaveReceived
                 && IntStream.range(0, items.size())
-                        .filter(k ->
-                                target.groups().isEmpty() || target.groups().canTest(k))
+                        .filter(k -> testsNoKey || target.groups().canTest(k))
                         .allMatch(k -> isRepeated(items.get(k)))) {
             withAllValues.add(target.origin().name());
         }

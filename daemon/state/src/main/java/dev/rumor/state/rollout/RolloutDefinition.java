@@ -121,6 +121,14 @@ record RolloutDefinition(
         return deployment != null && !deployment.allowsUntested();
     }
 
+    boolean guardsOtherServices() {
+        return deployment != null && deployment.guardsOtherServices();
+    }
+
+    boolean namesService(String name) {
+        return services.stream().anyMatch(name::equalsIgnoreCase);
+    }
+
     byte[] encode() {
         Encoder encoder = Encoder.begin(Format.TAGGED).text(starter);
         encoder.list(items, each -> encoder.entry(each.base).value(each.value).attributes(each.attributes));
@@ -146,6 +154,9 @@ record RolloutDefinition(
             encoder.number(deployment.allowsUntested() ? 1 : 0)
                     .number(deployment.deadline().toMillis());
             encoder.list(deployment.approvals(), stage -> encoder.number(stage));
+            if (deployment.guardsOtherServices()) {
+                encoder.number(1); // release 0.4 ignores it
+            }
         }
     }
 
@@ -191,7 +202,8 @@ record RolloutDefinition(
                         decoder.number() != 0,
                         Duration.ofMillis(decoder.number("deadline", MAX_DEADLINE.toMillis())),
                         decoder.list(decoder.number("number of approvals", MAX_STAGES), () ->
-                                (int) decoder.number("stage", stages.size() - 1)));
+                                (int) decoder.number("stage", stages.size() - 1)),
+                        decoder.hasMore() && decoder.number() != 0);
         return new RolloutDefinition(starter, items, stages, described, soak, tolerated, equal, known, named, rules);
     }
 

@@ -42,6 +42,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,16 @@ public final class RolloutEngine {
                 .toList();
     }
 
+    /// The last write with which this member has started or ended a rollout of a key with this prefix.
+    public Optional<WriteVersion> lastOwnWrite(String prefix) {
+        return index.all().stream()
+                .filter(each -> each.keys.stream().anyMatch(key -> key.startsWith(prefix)))
+                .flatMap(each -> Stream.concat(Stream.of(each.entry), Stream.ofNullable(each.endEntry())))
+                .filter(entry -> entry.writer().equals(own))
+                .map(KeyEntry::version)
+                .max(Comparator.naturalOrder());
+    }
+
     /// Returns a sentence if a condition names a staged value, or an empty string.
     public String findProblem(List<Draft> drafts) {
         for (Draft draft : drafts) {
@@ -213,6 +224,18 @@ public final class RolloutEngine {
             return context.status().origin() != null && planner(request).hasWeakerStages(others);
         } catch (IllegalArgumentException invalid) {
             return false;
+        }
+    }
+
+    /// Lets the host add the names of the clients to this refusal. [#start] reports all other problems.
+    public Optional<UntestableKeyException> findUntestableKey(RolloutRequest request) {
+        try {
+            if (context.status().origin() != null) {
+                planner(request).plan();
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException refusal) {
+            return refusal instanceof UntestableKeyException found ? Optional.of(found) : Optional.empty();
         }
     }
 

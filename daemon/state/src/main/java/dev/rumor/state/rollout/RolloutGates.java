@@ -28,6 +28,8 @@ final class RolloutGates {
     private final Target target;
     private final RolloutHost local;
     private final RolloutNote note;
+    private final OtherServices others;
+    private final long beganNanos;
     private final BitSet received = new BitSet();
 
     private long receivedNanos = Long.MIN_VALUE;
@@ -38,11 +40,19 @@ final class RolloutGates {
     private final List<Gate> counted;
 
     /// @param beganNanos the start of the soak time, or [Long#MIN_VALUE]
-    RolloutGates(Rollout rollout, Target target, RolloutHost local, RolloutNote note, long beganNanos) {
+    RolloutGates(
+            Rollout rollout,
+            Target target,
+            RolloutHost local,
+            RolloutNote note,
+            OtherServices others,
+            long beganNanos) {
         this.rollout = rollout;
         this.target = target;
         this.local = local;
         this.note = note;
+        this.others = others;
+        this.beganNanos = beganNanos;
         for (int k = 0; k < rollout.keys.size(); k++) {
             OptionalLong nanos = local.receivedNanos(rollout.keys.get(k));
             received.set(k, nanos.isPresent());
@@ -53,6 +63,11 @@ final class RolloutGates {
                 .filter(gate ->
                         gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
                 .toList();
+    }
+
+    /// Call this before any judgement.
+    void updateOtherServices(long nanos) {
+        others.update(beganNanos, sinceNanos, nanos);
     }
 
     /// Chooses the gates before the member shows the values.
@@ -74,9 +89,8 @@ final class RolloutGates {
     private static List<Gate> current(Rollout rollout, RolloutHost local) {
         List<String> services = rollout.definition.services();
         return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
-                .filter(gate -> gate.isCommand()
-                        || services.isEmpty()
-                        || services.stream().anyMatch(gate.service()::equalsIgnoreCase))
+                .filter(gate ->
+                        gate.isCommand() || services.isEmpty() || rollout.definition.namesService(gate.service()))
                 .toList();
     }
 
@@ -145,6 +159,10 @@ final class RolloutGates {
 
     /// The failure of the checks that have not recovered within the soak time and one more run.
     Optional<RolloutNote> missedRecovery(long nanos) {
+        List<Gate> broken = others.overdue(nanos);
+        if (!broken.isEmpty()) {
+            return failureOf(broken, "--service does not name it, but it stays down with the new values");
+        }
         if (note.failing().isEmpty() || !isConcerned() || note.step() == Step.HEALTHY && received.isEmpty()) {
             return Optional.empty();
         }
@@ -185,6 +203,7 @@ final class RolloutGates {
     boolean arePassing() {
         List<String> names = counted.stream().map(Gate::name).toList();
         return (!isConcerned() || note.failing().isEmpty() && names.containsAll(note.gates()))
+                && others.haveAllPassed()
                 && counted.stream().allMatch(gate -> gate.verdict() == Verdict.PASSING || isDispensable(gate));
     }
 
@@ -195,7 +214,10 @@ final class RolloutGates {
     }
 
     private boolean isSlow(Gate gate) {
-        long soak = rollout.definition.soak().toNanos();
+        return isSlow(gate, rollout.definition.soak().toNanos());
+    }
+
+    static boolean isSlow(Gate gate, long soak) {
         return gate.period().toNanos() > soak + Math.max(soak, RolloutTally.GRACE_NANOS);
     }
 
@@ -220,7 +242,7 @@ final class RolloutGates {
     /// Only a new test clears values that have failed. A deployment waits for that test, unless the program has
     /// taken its check with it.
     private boolean mustRetest() {
-        if (!target.isRetry()) {
+        if (!target.isRetry() || others.havePassed(target.failedGates())) {
             return false;
         }
         return target.role() == Role.USER && !isAwaited()

@@ -76,6 +76,11 @@ public interface RolloutHost {
         return OptionalLong.empty();
     }
 
+    /// Whether a client with none of these names has received the staged value of this key on this member.
+    default boolean hasOtherReader(String key, List<String> names) {
+        return receivedNanos(key).isPresent();
+    }
+
     /// @param tag the text after `tag:` in a stage
     default boolean hasTag(Member member, String tag) {
         return false;

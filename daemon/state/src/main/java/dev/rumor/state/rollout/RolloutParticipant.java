@@ -37,6 +37,9 @@ final class RolloutParticipant {
     /// The rollouts that this process has begun to show, and has not left.
     private final SortedMap<String, RolloutSoak> soaks = new TreeMap<>();
 
+    /// For each rollout that this member shows.
+    private final SortedMap<String, OtherServices> otherServices = new TreeMap<>();
+
     private long readyNanos;
 
     RolloutParticipant(
@@ -206,9 +209,14 @@ final class RolloutParticipant {
         if (isExcused(rollout, target)) {
             put(rollout.id, RolloutNote.of(Step.EXCUSED, ""));
         } else {
+            otherServices(rollout).begin(target);
             put(rollout.id, RolloutGates.firstNote(rollout, target, local));
             soaks.put(rollout.id, newSoak(rollout));
         }
+    }
+
+    private OtherServices otherServices(Rollout rollout) {
+        return otherServices.computeIfAbsent(rollout.id, any -> new OtherServices(rollout, local));
     }
 
     /// Leaves the rollout if a gate fails. Returns null unless the member still shows the values.
@@ -221,7 +229,9 @@ final class RolloutParticipant {
         }
         RolloutSoak soak = soaks.get(rollout.id);
         long since = soak == null ? Long.MIN_VALUE : soak.beganNanos();
-        RolloutGates gates = new RolloutGates(rollout, rollout.targets().get(position), local, note, since);
+        RolloutGates gates =
+                new RolloutGates(rollout, rollout.targets().get(position), local, note, otherServices(rollout), since);
+        gates.updateOtherServices(context.nanos());
         Optional<RolloutNote> interruption = gates.interruption(context.nanos());
         if (interruption.isPresent()) {
             put(rollout.id, interruption.get());
@@ -255,6 +265,7 @@ final class RolloutParticipant {
         notes.put(id, note);
         if (note.hasLeft()) {
             soaks.remove(id);
+            otherServices.remove(id);
         }
     }
 

@@ -159,10 +159,7 @@ final class RolloutPlanner {
         for (int k = 0; k < items.size(); k++) {
             Coverage coverage = definition.coverage().get(k);
             if (coverage == Coverage.UNTESTED && !groups.canTest(k)) {
-                throw new IllegalArgumentException(
-                        "no member can test '" + items.get(k).key() + "': its users ("
-                                + RolloutTally.abridge(users.namesOfUsers(k)) + ") have no gate, are absent or are in"
-                                + " maintenance; add a health check or 'watch --exec', or use --allow-untested");
+                throw new UntestableKeyException(items.get(k).key(), users.namesOfUsers(k));
             }
             require(
                     coverage != Coverage.UNKNOWN
@@ -199,7 +196,8 @@ final class RolloutPlanner {
                         .map(stages::indexOf)
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                given.guardsOtherServices());
     }
 
     static void require(boolean condition, String problem) {

@@ -32,7 +32,15 @@ public record RolloutRequest(
 
     /// @param deadline the time after the start at which the rollout is aborted; zero for the default
     /// @param approvals the indexes of the stages after which the rollout waits for an approval
-    public record Deployment(boolean allowsUntested, Duration deadline, List<Integer> approvals) {}
+    /// @param guardsOtherServices whether the services that the request does not name must keep working, see
+    ///     [OtherServices]
+    public record Deployment(
+            boolean allowsUntested, Duration deadline, List<Integer> approvals, boolean guardsOtherServices) {
+
+        public Deployment(boolean allowsUntested, Duration deadline, List<Integer> approvals) {
+            this(allowsUntested, deadline, approvals, false);
+        }
+    }
 
     /// A request without knowledge of the users, in which all members count.
     public RolloutRequest(

@@ -124,7 +124,8 @@ final class RolloutTally {
     }
 
     private boolean isLate() {
-        return soakLeftNanos <= -GRACE_NANOS;
+        long secondSoak = definition.guardsOtherServices() ? definition.soak().toNanos() : 0;
+        return soakLeftNanos + secondSoak <= -GRACE_NANOS;
     }
 
     private List<HostProgress> hosts(HostPhase phase) {

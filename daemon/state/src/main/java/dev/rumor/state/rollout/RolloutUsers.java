@@ -63,6 +63,9 @@ final class RolloutUsers {
     /// The keys that the members of the named services use.
     private final BitSet ofServices = new BitSet();
 
+    /// The names of the active readers that take part only for their [OtherServices].
+    private final Set<String> guarded = new TreeSet<>();
+
     RolloutUsers(RolloutRequest request, Status status, RolloutHost host, EarlierFailures failures) {
         this.request = request;
         this.failures = failures;
@@ -98,6 +101,17 @@ final class RolloutUsers {
             }
         }
         followed.or(followedByServices);
+        RolloutRequest.Deployment deployment = request.deployment();
+        if (deployment != null && deployment.guardsOtherServices()) {
+            candidates.stream().filter(each -> needsGuard(each, host)).forEach(each -> guarded.add(each.member.name()));
+        }
+    }
+
+    private boolean needsGuard(Candidate candidate, RolloutHost host) {
+        Checks all = host.checks(candidate.member, List.of());
+        boolean isActive = candidate.strongest.compareTo(Use.POLL) >= 0
+                || candidate.strongest.isUser() && failures.repeatsAllValues(candidate.member.name());
+        return isActive && !isUser(candidate) && all.hasInstance() && all.passing() + all.failing() > 0;
     }
 
     private BitSet followed(Candidate candidate) {
@@ -109,6 +123,9 @@ final class RolloutUsers {
         List<Use> unknown = Collections.nCopies(request.changes().size(), Use.UNKNOWN);
         Checks checks = host.checks(member, request.services());
         List<Use> answer = request.uses().getOrDefault(member.name(), unknown);
+        if (Collections.max(answer) == Use.EXPORT && failures.repeatsAllValues(member.name())) {
+            answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
+        }
         List<Use> uses = hasRoles ? answer : unknown;
         boolean isPresent = status.reachability() != Reachability.ABSENT;
         return new Candidate(member, isPresent, uses, Collections.max(uses), checks, answer.contains(Use.COMMAND));
@@ -162,6 +179,7 @@ final class RolloutUsers {
     private boolean isUser(Candidate candidate) {
         return isNamed(candidate)
                 || candidate.strongest == Use.COMMAND
+                || guarded.contains(candidate.member.name())
                 || !isUseAssumed() && keys(candidate, Use::isUser).anyMatch(k -> !ofServices.get(k));
     }
 
@@ -192,6 +210,9 @@ final class RolloutUsers {
                     membersOfServices.get(k).contains(candidate.member.name()));
         }
         String name = candidate.member.name();
+        if (role == Role.USER && guarded.contains(name)) {
+            groups.set(UserGroups.bit(candidate.uses.size() + services.size(), false));
+        }
         return new Target(
                 candidate.member.origin(),
                 0,
@@ -210,7 +231,7 @@ final class RolloutUsers {
         if (strongest.isUser() || isUseAssumed()) {
             return Coverage.UNTESTED;
         }
-        return strongest == Use.NONE ? Coverage.UNUSED : Coverage.UNKNOWN;
+        return strongest == Use.UNKNOWN ? Coverage.UNKNOWN : Coverage.UNUSED;
     }
 
     /// With named services, only their members matter.

@@ -6,7 +6,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// A set of groups of users. Each key has two groups: the members that apply it with a command, and those whose
 /// checked programs read it. One member of a group can test the key for all others. If a rollout names several
-/// services, each has one more group after those of the keys, so that it gets a canary.
+/// services, each has one more group after those of the keys, so that it gets a canary. The last group has the
+/// members that take part only for their [OtherServices].
 ///
 /// @param bits never modified
 @NullMarked

@@ -2,11 +2,12 @@ package dev.rumor.state.usage;
 
 import org.jspecify.annotations.NullMarked;
 
-/// The strongest use of one key on one member. A later constant shows a new value sooner. The order is part of the
-/// protocol.
+/// The strongest use of one key on one member. A later constant shows a new value sooner.
 @NullMarked
 public enum Use {
     NONE,
+    /// A client has only listed all keys, as a backup does.
+    EXPORT,
     /// The table of the member is incomplete, and lacks the key.
     UNKNOWN,
     /// A program has read the key in the last 30 days.
@@ -19,6 +20,6 @@ public enum Use {
     COMMAND;
 
     public boolean isUser() {
-        return this != NONE && this != UNKNOWN;
+        return compareTo(READ) >= 0;
     }
 }

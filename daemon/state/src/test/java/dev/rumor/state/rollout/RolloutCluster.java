@@ -63,6 +63,7 @@ final class RolloutCluster {
         int maxMesh = Integer.MAX_VALUE;
         Details details = Details.NONE;
         boolean isReading;
+        String reader = "program";
         boolean isInMaintenance;
         private int side;
 
@@ -195,6 +196,11 @@ final class RolloutCluster {
         @Override
         public OptionalLong receivedNanos(String key) {
             return isReading ? OptionalLong.of(0) : OptionalLong.empty();
+        }
+
+        @Override
+        public boolean hasOtherReader(String key, List<String> names) {
+            return isReading && !names.contains(reader);
         }
 
         @Override

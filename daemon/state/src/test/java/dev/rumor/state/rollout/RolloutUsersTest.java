@@ -257,6 +257,70 @@ class RolloutUsersTest {
         assertEnds(Phase.COMPLETED);
     }
 
+    /// A client without the right `set` names the service `api` of these hosts.
+    private void nameApi(String... names) {
+        services = List.of("api");
+        deployment = new Deployment(false, Duration.ZERO, List.of(), true);
+        Stream.of(names)
+                .forEach(each -> host(each)
+                        .gates
+                        .add(Gate.check("check api", Verdict.PASSING, "", "api", Duration.ofSeconds(1))));
+    }
+
+    private static void checkWeb(Host host, Verdict verdict) {
+        host.gates.set(0, Gate.check("check web", verdict, "", "web", Duration.ofSeconds(1)));
+    }
+
+    @Test
+    void another_service_that_stays_down_stops_a_guarded_deployment_and_its_retry() {
+        nameApi("b", "c", "d");
+        start("bad");
+        cluster.run(3);
+        checkWeb(canary, Verdict.FAILING);
+        assertEnds(Phase.FAILED);
+        assertThat(status().reason()).contains("check web", "--service does not name it");
+        canary.reader = "api";
+        start("bad");
+        cluster.run(2);
+        canary.gates.removeFirst();
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
+    }
+
+    @Test
+    void other_services_can_flap_or_be_down_before() {
+        nameApi("b", "c", "d");
+        checkWeb(host("c"), Verdict.FAILING);
+        start("new");
+        for (int second = 1; second < 40; second++) {
+            checkWeb(canary, second % 4 == 0 ? Verdict.PASSING : Verdict.FAILING);
+            cluster.run(1);
+        }
+        assertThat(status().phase()).isEqualTo(Phase.COMPLETED);
+    }
+
+    @Test
+    void other_services_do_not_count_if_only_the_named_one_reads() {
+        nameApi("b", "c", "d");
+        canary.reader = "api";
+        start("new");
+        checkWeb(canary, Verdict.FAILING);
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void readers_without_the_named_service_get_a_canary_in_a_guarded_deployment() {
+        nameApi("b");
+        start("new");
+        cluster.run(7);
+        checkWeb(host("c"), Verdict.FAILING);
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("new")).containsExactly("b", "c");
+        checkWeb(host("c"), Verdict.PASSING);
+        start("new");
+        assertEnds(Phase.COMPLETED);
+    }
+
     @Test
     void a_slow_check_is_awaited_only_without_another_gate() {
         canary.gates.set(0, Gate.check("backup", Verdict.UNCHECKED, "", "", Duration.ofDays(1)));
@@ -491,5 +555,16 @@ class RolloutUsersTest {
         cluster.hosts.forEach(each -> each.gates.clear());
         use(Use.COMMAND, "f");
         assertThat(plan()).startsWith("0 f MEMBER").hasSize(6).allMatch(each -> each.endsWith("MEMBER"));
+    }
+
+    @Test
+    void an_export_is_no_use_unless_the_values_have_failed_on_its_member() {
+        use(Use.EXPORT, "a");
+        assertThat(plan()).noneMatch(each -> each.contains(" a "));
+        crashCanary();
+        use(Use.EXPORT, "b");
+        start("bad");
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
     }
 }

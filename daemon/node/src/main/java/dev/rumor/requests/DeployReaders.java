@@ -1,0 +1,49 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Session;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyUsage;
+import dev.rumor.client.text.ReaderText;
+import dev.rumor.state.rollout.RolloutRequest;
+import dev.rumor.state.rollout.UntestableKeyException;
+import dev.rumor.state.usage.Use;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/// Names the clients behind a refusal or a warning of a deployment. The plan knows only their members.
+@NullMarked
+record DeployReaders(Session session) {
+
+    CompletableFuture<NodeException> refusal(UntestableKeyException problem) {
+        return usage(problem.key())
+                .thenApply(usage ->
+                        new NodeException(ErrorCode.INVALID, problem.getMessage() + "; " + ReaderText.advice(usage)));
+    }
+
+    /// A client that lists all keys is probably a backup, but can be a program that reads them at its start.
+    CompletableFuture<List<String>> warnings(RolloutRequest request) {
+        Map<String, String> exported = new TreeMap<>();
+        request.uses().forEach((member, uses) -> {
+            if (uses.contains(Use.EXPORT)) {
+                exported.put(
+                        member, request.changes().get(uses.indexOf(Use.EXPORT)).key());
+            }
+        });
+        if (exported.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return usage(exported.values().iterator().next())
+                .thenApply(usage -> ReaderText.exports(usage, List.copyOf(exported.keySet())))
+                .thenApply(
+                        names -> List.of("no test is awaited from clients that have only listed all keys: " + names));
+    }
+
+    /// The names are optional, so the limit for questions must not fail a deployment.
+    private CompletableFuture<KeyUsage> usage(String key) {
+        return session.usage(key, false).exceptionally(failure -> new KeyUsage(key, false, List.of()));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.rumor.rollouts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.wire.TurnCodec.Claim;
+import org.junit.jupiter.api.Test;
+
+class TurnClaimsTest {
+
+    private static final Claim OWN = new Claim("app/", 5);
+
+    private long nanos;
+    private final TurnClaims claims = new TurnClaims(() -> nanos);
+
+    @Test
+    void theLowerTicketGoesFirstWhileBothAsk() {
+        claims.add(OWN);
+        assertThat(claims.admit(new Claim("app/", 6))).isFalse();
+        assertThat(claims.admit(new Claim("", 4))).isTrue();
+        assertThat(claims.hold(OWN)).isFalse();
+    }
+
+    @Test
+    void aTurnBlocksOnlyItsFolderAndOnlyForALimitedTime() {
+        claims.add(OWN);
+        assertThat(claims.admit(OWN)).isTrue();
+        assertThat(claims.hold(OWN)).isTrue();
+        assertThat(claims.admit(new Claim("app/", 4))).isFalse();
+        assertThat(claims.admit(new Claim("other/", 6))).isTrue();
+
+        nanos += TurnClaims.MAX_HOLD.toNanos();
+
+        assertThat(claims.admit(new Claim("app/", 6))).isTrue();
+        assertThat(claims.isHeld(OWN)).isFalse();
+    }
+}
