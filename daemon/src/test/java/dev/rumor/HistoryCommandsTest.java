@@ -102,6 +102,35 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void aRevertIgnoresARetryAndNamesTheRestoredWrite() {
+        String good = run(0, "set retried 100").strip();
+        assertThat(run(0, "set retried oops")).isNotEqualTo(run(0, "set retried oops"));
+        assertThat(run(0, "revert retried")).contains("this restores the write " + good);
+        assertThat(run(0, "get retried")).isEqualTo("100");
+    }
+
+    @Test
+    void theRetryOfARevertKeepsARestoredKey() {
+        run(0, "set undeleted older");
+        run(0, "set undeleted good");
+        run(0, "delete undeleted");
+        run(0, "revert undeleted");
+        assertThat(run(0, "revert undeleted")).contains("nothing to revert");
+        assertThat(run(0, "get undeleted")).isEqualTo("good");
+    }
+
+    @Test
+    void aRefusalNamesTheOptionThatSkipsABusyKey() {
+        String revert = "revert --prefix busy/ --to " + mark("busy/setting");
+        run(0, "delete busy/setting");
+        IntStream.range(0, 11).forEach(k -> run(0, "set busy/beat " + k));
+        assertThat(run(1, revert)).contains("'busy/beat'", "--skip-unknown");
+        assertThat(run(0, revert + " --skip-unknown"))
+                .contains("skipping 'busy/beat'", "reverted 1 key", "skipped 1 key");
+        assertThat(run(0, "get busy/setting")).isEqualTo("old");
+    }
+
+    @Test
     void aRevertWithoutAWriteConfirmsNoOtherMember() {
         String id = run(0, "set same value").strip();
         run(0, "revert same --to " + id);
@@ -177,6 +206,10 @@ class HistoryCommandsTest {
         "5, history folder/, use --prefix",
         "2, revert --prefix a, --prefix and --to",
         "2, revert --prefix= --to 1m, must not be empty",
+        "2, revert --prefix= --to 1m, use --all",
+        "2, revert --prefix a --all --to 1m, not both",
+        "2, revert a --all --to 1m, either KEY",
+        "2, revert a --skip-unknown, needs --prefix or --all",
         "2, revert a --to soon, is not a time",
         "2, revert a --to n1~1, is not a record id",
         "5, revert --prefix nowhere/ --to 1s, nowhere/",

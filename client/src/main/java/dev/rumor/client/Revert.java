@@ -20,7 +20,7 @@ public record Revert(String key, boolean isPrefix, Optional<RecordId> id, Option
         Arguments.required(plan, "plan");
     }
 
-    /// Restores the last value before the current one, or before the deletion. It never deletes the key.
+    /// Restores the value before the last change or deletion, and ignores identical writes. It never deletes the key.
     public static Revert ofKey(String key) {
         return new Revert(key, false, Optional.empty(), Optional.empty(), "");
     }

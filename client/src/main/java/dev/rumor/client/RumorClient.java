@@ -535,7 +535,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#planRevert(Revert)], and reports the steps of a large prefix on the calling thread.
     public RevertPlan planRevert(Revert revert, Consumer<RevertProgress> progress) {
-        return revert(revert, "", Wait.local(), true, progress).plan();
+        return planRevert(revert, false, progress).plan();
+    }
+
+    /// The dry run of [#revert(Revert, boolean, String, Wait, Consumer)].
+    public RevertReport planRevert(Revert revert, boolean skipUnknown, Consumer<RevertProgress> progress) {
+        return revert(revert, skipUnknown, "", Wait.local(), true, progress);
     }
 
     /// Writes earlier values again.
@@ -554,16 +559,33 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Like [#revert(Revert, String, Wait)], and reports the steps of a large prefix on the calling thread, except
     /// for the last one.
     public Reverted revert(Revert revert, String message, Wait wait, Consumer<RevertProgress> progress) {
-        Arguments.required(message, "message");
-        return revert(revert, message, Arguments.required(wait, "wait"), false, progress);
+        RevertReport report = revert(revert, false, message, wait, progress);
+        return new Reverted(report.plan(), report.acknowledgement());
     }
 
-    private Reverted revert(
-            Revert revert, String message, Wait wait, boolean isDryRun, Consumer<RevertProgress> progress) {
+    /// Like [#revert(Revert, String, Wait, Consumer)], and returns the skipped keys.
+    ///
+    /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown,
+    ///     instead of failing. A node before release 0.5 still fails
+    public RevertReport revert(
+            Revert revert, boolean skipUnknown, String message, Wait wait, Consumer<RevertProgress> progress) {
+        Arguments.required(message, "message");
+        return revert(revert, skipUnknown, message, Arguments.required(wait, "wait"), false, progress);
+    }
+
+    private RevertReport revert(
+            Revert revert,
+            boolean skipUnknown,
+            String message,
+            Wait wait,
+            boolean isDryRun,
+            Consumer<RevertProgress> progress) {
         Arguments.required(revert, "revert");
         Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
-                .setRevert(HistoryMapper.toProtobuf(revert, message, wait).setDryRun(isDryRun));
+                .setRevert(HistoryMapper.toProtobuf(revert, message, wait)
+                        .setSkipUnknown(skipUnknown)
+                        .setDryRun(isDryRun));
         CompletableFuture<ClientReply> answer = requests.follow(
                 request, wait.within(), step -> progress.accept(HistoryMapper.fromProtobuf(step.getRevertProgress())));
         ClientReply reply = VersionExchange.requiring(

@@ -173,6 +173,26 @@ class HistoryContractTest {
 
     @ParameterizedTest
     @EnumSource
+    void aRevertOfAllKeysCanSkipABusyOne(Kind kind) {
+        HistoryFrontEnd history = open(kind, "ops");
+        String prefix = "busy/" + kind + "/";
+        set(history, prefix + "beat", "0");
+        set(history, prefix + "setting", "kept");
+        Instant time = node.rumor().get(prefix + "setting").orElseThrow().time();
+        await().until(() -> System.currentTimeMillis() > time.toEpochMilli());
+        history.write(KeyChange.delete(prefix + "setting"), "");
+        set(history, prefix + "beat", "abcdefghij".split(""));
+        Revert revert = Revert.ofPrefix("", time);
+        assertFails(ErrorCode.NOT_KNOWN, () -> history.plan(revert));
+        String plan = history.plan(revert, true).get("plan").asText();
+        set(history, prefix + "beat", "last");
+        assertThat(history.revert(revert.plan(plan), true, "").get("skipped"))
+                .hasToString("{\"count\":1,\"keys\":[\"" + prefix + "beat\"],\"unnamed\":false}");
+        assertThat(values(prefix)).containsExactly("last", "kept");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void failuresHaveTheSameCodes(Kind kind) {
         HistoryFrontEnd history = open(kind, "ops");
         assertFails(ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("")));
@@ -199,6 +219,7 @@ class HistoryContractTest {
         assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofKey("hidden/a")));
         assertFails(ErrorCode.DENIED, () -> app.revert(Revert.ofKey("hidden/a"), ""));
         assertFails(ErrorCode.DENIED, () -> app.revert(Revert.ofKey("shown/a"), ""));
+        assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofPrefix("", Instant.EPOCH), true));
         assertFails(ErrorCode.DENIED, () -> app.purge("own/a"));
     }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
@@ -22,9 +22,17 @@ interface HistoryFrontEnd {
 
     JsonNode read(HistoryQuery query);
 
-    JsonNode plan(Revert revert);
+    JsonNode plan(Revert revert, boolean skipUnknown);
 
-    JsonNode revert(Revert revert, String message);
+    JsonNode revert(Revert revert, boolean skipUnknown, String message);
+
+    default JsonNode plan(Revert revert) {
+        return plan(revert, false);
+    }
+
+    default JsonNode revert(Revert revert, String message) {
+        return revert(revert, false, message);
+    }
 
     void purge(String key);
 
@@ -40,14 +48,16 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode plan(Revert revert) {
-            return json(HistoryJson.plan(client.planRevert(revert)).toString());
+        public JsonNode plan(Revert revert, boolean skipUnknown) {
+            return json(HistoryJson.reverted(client.planRevert(revert, skipUnknown, step -> {}), false)
+                    .toString());
         }
 
         @Override
-        public JsonNode revert(Revert revert, String message) {
-            return json(HistoryJson.reverted(client.revert(revert, message, Wait.local()), false)
-                    .toString());
+        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
+            return json(
+                    HistoryJson.reverted(client.revert(revert, skipUnknown, message, Wait.local(), step -> {}), false)
+                            .toString());
         }
 
         @Override
@@ -69,14 +79,14 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode plan(Revert revert) {
-            return json(HistoryJson.plan(JavaFrontEnds.call(rumor.planRevert(revert)::join))
+        public JsonNode plan(Revert revert, boolean skipUnknown) {
+            return json(HistoryJson.reverted(JavaFrontEnds.call(rumor.planRevert(revert, skipUnknown)::join), false)
                     .toString());
         }
 
         @Override
-        public JsonNode revert(Revert revert, String message) {
-            Reverted result = JavaFrontEnds.call(rumor.revert(revert, message, Wait.local())::join);
+        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
+            RevertReport result = JavaFrontEnds.call(rumor.revert(revert, skipUnknown, message, Wait.local())::join);
             return json(HistoryJson.reverted(result, false).toString());
         }
 
@@ -96,8 +106,9 @@ interface HistoryFrontEnd {
             return isPrefix ? "?prefix=" + encode(key) + "&" : "/" + encode(key) + "?";
         }
 
-        private static String path(Revert revert) {
+        private static String path(Revert revert, boolean skipUnknown) {
             return "revert" + select(revert.key(), revert.isPrefix()) + "plan=" + encode(revert.plan())
+                    + (revert.key().isEmpty() ? "&all" : "") + (skipUnknown ? "&skip_unknown" : "")
                     + revert.id().map(id -> "&to=" + id).orElse("")
                     + revert.time().map(time -> "&to=" + time).orElse("");
         }
@@ -115,13 +126,13 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode plan(Revert revert) {
-            return send("POST", path(revert) + "&dry_run", null);
+        public JsonNode plan(Revert revert, boolean skipUnknown) {
+            return send("POST", path(revert, skipUnknown) + "&dry_run", null);
         }
 
         @Override
-        public JsonNode revert(Revert revert, String message) {
-            return send("POST", path(revert) + "&message=" + encode(message), null);
+        public JsonNode revert(Revert revert, boolean skipUnknown, String message) {
+            return send("POST", path(revert, skipUnknown) + "&message=" + encode(message), null);
         }
 
         @Override

@@ -8,7 +8,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
@@ -44,17 +44,20 @@ final class RevertCommand implements Callable<Integer> {
         "Restore an earlier value of a key, or of all keys with a prefix.",
         "",
         "A revert is a new write with an old value. Without --to, the key gets "
-                + "its previous value, also if it was deleted. Prints the id of the write.",
+                + "its previous value, also if it was deleted. Identical writes count as one. "
+                + "Prints the id of the write.",
         "",
         "With --prefix, the command also deletes the keys that were created after the time. All changes become "
                 + "visible together, unless the command first says that they do not fit into one record. If the "
-                + "history of a key is too short, it names the key and changes nothing.",
+                + "history of a key is too short, it names the key and changes nothing, except with --skip-unknown.",
         ""
     };
 
     private @Nullable String key;
     private @Nullable String prefix;
     private @Nullable String target;
+    private boolean all;
+    private boolean skipUnknown;
     private boolean dryRun;
     private boolean json;
     private final CommandBuilder command = new CommandBuilder("revert", this, DESCRIPTION);
@@ -82,6 +85,11 @@ final class RevertCommand implements Callable<Integer> {
                                 "--prefix", "PREFIX", "Restore all keys that begin with this text. Needs --to TIME."),
                         text -> text,
                         text -> prefix = text)
+                .flag("--all", "Restore all keys of the cluster. Needs --to TIME.", on -> all = on)
+                .flag(
+                        "--skip-unknown",
+                        "Leave out the keys whose state at the time is unknown, and name them.",
+                        on -> skipUnknown = on)
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on)
@@ -97,25 +105,25 @@ final class RevertCommand implements Callable<Integer> {
         Revert revert = parse();
         Wait wait = waitOptions.toWait(command.spec());
         try (RumorClient client = node.connect()) {
-            RevertPlan plan = plan(client, revert);
-            if (plan == null) {
+            RevertReport planned = plan(client, revert);
+            if (planned == null) {
                 String subject = revert.isPrefix() ? "a key with the prefix '" : "the key '";
                 stdio.printError("this node has no history of " + subject + revert.key() + "'");
                 return ExitCode.NOT_FOUND.number();
             }
-            if (client.health().flatMap(Health::outOfContact).isPresent()) {
-                stdio.printError("the node is out of contact, so other nodes can have newer writes");
+            RevertPlan plan = planned.plan();
+            if (plan.changes() == 0 && target == null && !followsDeletion(client, revert.key())) {
+                // A node before 0.5 does not look behind an identical write.
+                throw RumorException.failed("the previous write of '" + revert.key()
+                        + "' has the same value; pass an id from 'rumor history' to --to");
             }
-            if (!plan.isAtomic()) {
-                stdio.printError("this revert is not atomic: it needs " + Quantity.records(plan.records())
-                        + ", so readers can see a part of the changes");
-            }
+            warn(client, plan, planned.skipped());
             if (dryRun) {
-                print(plan, client);
-                summarise("would revert ", plan, revert);
+                print(planned, client);
+                summarise("would revert ", planned, revert);
                 return ExitCode.DONE.number();
             }
-            Reverted result = write(client, revert, plan, wait);
+            RevertReport result = write(client, revert, plan, wait);
             if (json) {
                 stdio.out().println(HistoryJson.reverted(result, !wait.isLocal()));
             } else {
@@ -125,38 +133,67 @@ final class RevertCommand implements Callable<Integer> {
                     .map(written -> MissingReceipts.report(written, wait, stdio))
                     .orElse(ExitCode.DONE.number());
             if (code == ExitCode.DONE.number()) {
-                summarise("reverted ", result.plan(), revert);
+                summarise("reverted ", result, revert);
             }
             return code;
         }
     }
 
+    private void warn(RumorClient client, RevertPlan plan, RevertReport.Skipped skipped) {
+        if (client.health().flatMap(Health::outOfContact).isPresent()) {
+            stdio.printError("the node is out of contact, so other nodes can have newer writes");
+        }
+        if (!plan.isAtomic()) {
+            stdio.printError("this revert is not atomic: it needs " + Quantity.records(plan.records())
+                    + ", so readers can see a part of the changes");
+        }
+        if (!json) {
+            skipped.keys()
+                    .forEach(each -> stdio.printError("skipping '" + each + "': its state at that time is unknown"));
+            if (skipped.hasUnnamed()) {
+                stdio.printError("deleted keys can remain missing, because this node may have lost their names");
+            }
+        }
+    }
+
     /// Returns null if the node knows that no such key was ever written.
-    private @Nullable RevertPlan plan(RumorClient client, Revert revert) {
+    private @Nullable RevertReport plan(RumorClient client, Revert revert) {
         HistoryQuery newest = new HistoryQuery(revert.key(), revert.isPrefix(), 1, "");
         try (Progress progress = new Progress(stdio, "keys", "compared", false)) {
-            RevertPlan plan = client.planRevert(revert, step -> progress.advance(step.keys(), step.bytes()));
-            return plan.changes() == 0 && hasNoWrites(client.readHistory(newest)) ? null : plan;
+            RevertReport planned =
+                    client.planRevert(revert, skipUnknown, step -> progress.advance(step.keys(), step.bytes()));
+            return planned.plan().changes() == 0 && hasNoWrites(client.readHistory(newest)) ? null : planned;
         } catch (RumorException e) {
             if (e.code() == ErrorCode.NOT_KNOWN && !revert.isPrefix() && hasNoWrites(client.readHistory(newest))) {
                 return null;
             }
+            if (e.code() == ErrorCode.NOT_KNOWN
+                    && skipUnknown
+                    && String.valueOf(e.getMessage()).contains("reach back")) {
+                stdio.printError("this node ignores --skip-unknown, which needs release 0.5");
+            }
             throw e;
         }
+    }
+
+    private static boolean followsDeletion(RumorClient client, String key) {
+        HistoryReader history = new HistoryReader(client, HistoryQuery.ofKey(key));
+        history.next(); // the current value
+        return history.hasNext() && history.next().value().isDeleted();
     }
 
     private static boolean hasNoWrites(HistoryPage page) {
         return page.entries().isEmpty() && page.isComplete();
     }
 
-    private Reverted write(RumorClient client, Revert revert, RevertPlan plan, Wait wait) {
+    private RevertReport write(RumorClient client, Revert revert, RevertPlan plan, Wait wait) {
         if (!plan.isAtomic()) {
             // An age such as 10m means another time in a second attempt.
             String time = Timestamps.format(revert.time().orElseThrow());
             stdio.printError("if it is interrupted, repeat it with --to " + time);
         }
         try (Progress progress = new Progress(stdio, "of " + InputKey.count(plan.changes()), "reverted", false)) {
-            return client.revert(revert.plan(plan.id()), message.text(), wait, step -> {
+            return client.revert(revert.plan(plan.id()), skipUnknown, message.text(), wait, step -> {
                 if (step.isWritten()) {
                     progress.advance(step.keys(), step.bytes());
                 } else {
@@ -169,35 +206,52 @@ final class RevertCommand implements Callable<Integer> {
     private Revert parse() {
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         try {
-            if (key != null && prefix == null) {
+            if (key != null && prefix == null && !all && !skipUnknown) {
                 return RevertTarget.ofKey(key, target, now);
-            } else if (key == null && prefix != null && target != null) {
-                return RevertTarget.ofPrefix(prefix, target, now);
+            } else if (key == null && (prefix != null || all) && target != null) {
+                return RevertTarget.ofPrefix(prefix == null ? "" : prefix, all, target, now);
             }
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(command.spec().commandLine(), invalid.getMessage());
         }
-        throw new ParameterException(command.spec().commandLine(), "revert needs either KEY, or --prefix and --to");
+        throw new ParameterException(
+                command.spec().commandLine(),
+                key != null && skipUnknown
+                        ? "--skip-unknown needs --prefix or --all instead of KEY"
+                        : "revert needs either KEY, or --prefix and --to, or --all and --to");
     }
 
     /// Repeats the time in UTC, so that the user sees how the command has understood it.
-    private void summarise(String action, RevertPlan plan, Revert revert) {
+    private void summarise(String action, RevertReport report, Revert revert) {
         stdio.out().flush();
         if (json) {
             return;
         }
+        RevertPlan plan = report.plan();
         String time =
                 revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
         String deleted = plan.deletions() == 0 ? "" : "; this deletes " + InputKey.count(plan.deletions());
+        String restored = revert.isPrefix() || plan.steps().isEmpty()
+                ? ""
+                : plan.steps()
+                        .get(0)
+                        .restored()
+                        .map(id -> "; this restores the write " + id)
+                        .orElse("");
+        int count = report.skipped().count();
+        String skipped = count == 0 ? "" : "; skipped " + InputKey.count(count);
         stdio.printError(
                 plan.changes() == 0
-                        ? "nothing to revert" + time + ": no value differs"
-                        : action + InputKey.count(plan.changes()) + time + deleted);
+                        ? "nothing to revert" + time
+                                + (report.skipped().isEmpty() ? ": no value differs" : ": no known value differs")
+                                + skipped
+                        : action + InputKey.count(plan.changes()) + time + restored + deleted + skipped);
     }
 
-    private void print(RevertPlan plan, RumorClient client) {
+    private void print(RevertReport planned, RumorClient client) {
+        RevertPlan plan = planned.plan();
         if (json) {
-            stdio.out().println(HistoryJson.plan(plan));
+            stdio.out().println(HistoryJson.reverted(planned, false));
             return;
         }
         plan.steps().forEach(step -> print(step, client));

@@ -9,7 +9,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
@@ -98,13 +98,16 @@ public final class HistoryMapper {
         return new Revert(request.getKey(), request.getPrefix(), id(request.getId()), time, request.getPlan());
     }
 
-    public static RevertReply toProtobuf(Reverted result, Wait wait) {
+    public static RevertReply toProtobuf(RevertReport result, Wait wait) {
         RevertPlan plan = result.plan();
         RevertReply.Builder reply = RevertReply.newBuilder()
                 .setPlan(plan.id())
                 .setChanges(plan.changes())
                 .setDeletions(plan.deletions())
-                .setRecords(plan.records());
+                .setRecords(plan.records())
+                .addAllSkippedKeys(result.skipped().keys())
+                .setSkippedCount(result.skipped().count())
+                .setSkippedUnnamed(result.skipped().hasUnnamed());
         for (RevertPlan.Step step : plan.steps()) {
             reply.addStepsBuilder()
                     .setKey(step.key())
@@ -115,12 +118,14 @@ public final class HistoryMapper {
         return reply.build();
     }
 
-    public static Reverted fromProtobuf(RevertReply reply, Wait wait) {
+    public static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
         List<RevertPlan.Step> steps = reply.getStepsList().stream()
                 .map(step -> new RevertPlan.Step(step.getKey(), id(step.getCurrent()), id(step.getRestored())))
                 .toList();
-        return new Reverted(
+        return new RevertReport(
                 new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getDeletions(), reply.getRecords()),
+                new RevertReport.Skipped(
+                        reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed()),
                 reply.hasWritten()
                         ? Optional.of(ProtobufMapper.fromProtobuf(reply.getWritten(), wait))
                         : Optional.empty());

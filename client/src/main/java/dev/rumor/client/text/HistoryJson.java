@@ -3,7 +3,7 @@ package dev.rumor.client.text;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.RevertPlan;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import org.jspecify.annotations.NullMarked;
 
 /// The JSON of histories and reverts, for the commands and for HTTP.
@@ -38,19 +38,21 @@ public final class HistoryJson {
         return entry.followsGap() ? json.put("follows_gap", true) : json;
     }
 
-    public static JsonObject plan(RevertPlan plan) {
-        return addPlan(new JsonObject(), plan);
-    }
-
     /// @param waited whether the revert waited for other members
-    public static JsonObject reverted(Reverted result, boolean waited) {
+    public static JsonObject reverted(RevertReport result, boolean waited) {
         JsonObject json = result.acknowledgement()
                 .map(written -> JsonFormat.acknowledgement(written, 0, waited))
                 .orElseGet(JsonObject::new);
-        return addPlan(json, result.plan());
-    }
-
-    private static JsonObject addPlan(JsonObject json, RevertPlan plan) {
+        RevertReport.Skipped skipped = result.skipped();
+        if (!skipped.isEmpty()) {
+            json.put(
+                    "skipped",
+                    new JsonObject()
+                            .put("count", skipped.count())
+                            .put("keys", skipped.keys())
+                            .put("unnamed", skipped.hasUnnamed()));
+        }
+        RevertPlan plan = result.plan();
         return json.put("plan", plan.id())
                 .put("atomic", plan.isAtomic())
                 .put("count", plan.changes())

@@ -23,10 +23,14 @@ public final class RevertTarget {
                 : Revert.ofKey(key, PastTime.parse(target, now));
     }
 
-    public static Revert ofPrefix(String prefix, @Nullable String target, ZonedDateTime now) {
+    /// @param isAll whether the user has asked for all keys
+    public static Revert ofPrefix(String prefix, boolean isAll, @Nullable String target, ZonedDateTime now) {
         // An unset variable of a script must not revert all keys.
-        if (prefix.isEmpty()) {
-            throw new IllegalArgumentException("the prefix must not be empty");
+        if (prefix.isEmpty() && !isAll) {
+            throw new IllegalArgumentException(
+                    "the prefix must not be empty; to revert all keys, use --all (HTTP: all)");
+        } else if (!prefix.isEmpty() && isAll) {
+            throw new IllegalArgumentException("a revert has a prefix or --all, not both");
         }
         if (target == null || isId(target)) {
             throw new IllegalArgumentException("a prefix needs the time to return to, such as 10m or 14:30");

@@ -4,9 +4,8 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Purged;
 import dev.rumor.client.Revert;
-import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,19 +20,21 @@ public interface History {
 
     /// Changes nothing. Fails with `NOT_KNOWN` if the history does not reach back far enough.
     ///
+    /// @param skipUnknown whether the revert of a prefix leaves out such keys instead
     /// @param progress runs on threads of the node, and must not block
-    CompletableFuture<RevertPlan> plan(Revert revert, Consumer<RevertProgress> progress);
+    CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown, Consumer<RevertProgress> progress);
 
-    default CompletableFuture<RevertPlan> plan(Revert revert) {
-        return plan(revert, step -> {});
+    default CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown) {
+        return plan(revert, skipUnknown, step -> {});
     }
 
     /// Needs the rights to read and to write the keys. Fails like [#plan], and with `CONDITION_FAILED` if a key
     /// changes meanwhile. If only some records of the plan were written, the code is `OUTCOME_UNKNOWN`.
-    CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> progress);
+    CompletableFuture<RevertReport> revert(
+            Revert revert, boolean skipUnknown, WriteNote note, Wait wait, Consumer<RevertProgress> progress);
 
-    default CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait) {
-        return revert(revert, note, wait, step -> {});
+    default CompletableFuture<RevertReport> revert(Revert revert, boolean skipUnknown, WriteNote note, Wait wait) {
+        return revert(revert, skipUnknown, note, wait, step -> {});
     }
 
     /// Removes all values of a key except the current one from all members. Needs the right `admin` and the

@@ -56,6 +56,7 @@ final class BackupFormat {
     private static final int DELETION = 1;
     private static final int OF_ROLLOUT = 2;
     private static final int UNKNOWN_END = 4;
+    private static final int REPEATED_PAST = 8;
 
     private static final List<Revision.Past> PASTS =
             List.of(Revision.Past.UNKNOWN, Revision.Past.REPLACED, Revision.Past.CREATED, Revision.Past.REMOVED);
@@ -139,6 +140,7 @@ final class BackupFormat {
     static Encoder encode(Write write, boolean withValue) {
         Revision revision = write.revision();
         int bits = (revision.value() == OldValue.None.DELETED ? DELETION : 0)
+                | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         return new Encoder()
@@ -151,7 +153,7 @@ final class BackupFormat {
                 .fixed(revision.flags())
                 .text(revision.author())
                 .text(revision.message())
-                .number(PASTS.indexOf(revision.past()))
+                .number(PASTS.indexOf(revision.storedPast()))
                 .number(revision.earlier());
     }
 
@@ -172,9 +174,14 @@ final class BackupFormat {
                         block.text(),
                         block.text(),
                         (bits & OF_ROLLOUT) != 0,
-                        PASTS.get((int) block.number("past of a write", PASTS.size() - 1)),
+                        decodePast(block, bits),
                         block.timestamp(),
                         (bits & UNKNOWN_END) != 0));
+    }
+
+    private static Revision.Past decodePast(Decoder block, long bits) throws InvalidStateException {
+        Revision.Past past = PASTS.get((int) block.number("past of a write", PASTS.size() - 1));
+        return (bits & REPEATED_PAST) != 0 ? Revision.Past.REPEATED : past;
     }
 
     // --- END

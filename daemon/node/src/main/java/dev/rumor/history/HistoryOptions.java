@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 
 /// @param directory empty to keep the history in memory
-/// @param values how many writes of each key remain, including the current one; 0 for no history
+/// @param values how many changes of each key remain, including the current one; 0 for no history
 /// @param logsChanges whether each change gets a line in the log
 public record HistoryOptions(Optional<Path> directory, int values, long maxBytes, boolean logsChanges, Logger log) {
 

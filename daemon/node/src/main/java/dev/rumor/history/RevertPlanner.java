@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -11,6 +12,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
@@ -25,7 +27,6 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,6 +56,8 @@ public final class RevertPlanner {
     /// The hybrid clock of the records corrects smaller differences between the clocks of the members.
     private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
+    private static final String SKIP_ADVICE = "; --skip-unknown (HTTP: skip_unknown) reverts the other keys";
+
     /// The changes of one record.
     public record Part(List<KeyChange> changes, Map<String, KeyAttributes> attributes) {
 
@@ -66,15 +69,24 @@ public final class RevertPlanner {
     }
 
     /// @param presence the restored write, if it exists only while its writer is up
-    public record Planned(RevertPlan plan, List<Part> parts, Optional<RecordId> presence) {}
+    public record Planned(
+            RevertPlan plan, RevertReport.Skipped skipped, List<Part> parts, Optional<RecordId> presence) {
+
+        public RevertReport report(Optional<Acknowledgement> written) {
+            return new RevertReport(plan, skipped, written);
+        }
+    }
 
     private final Revert revert;
+    private final boolean skipsUnknown;
     private final int maxPayload;
     private final long latestMillis = System.currentTimeMillis() + MAX_SKEW_MILLIS;
     private final long maxRecordBytes;
     private final MessageDigest digest = Sha256.newDigest();
     private final List<RevertPlan.Step> steps = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
+    private final List<String> skippedKeys = new ArrayList<>();
+    private int skipped;
     private int changes;
     private int deletions;
     private long recordBytes;
@@ -83,14 +95,18 @@ public final class RevertPlanner {
     private Optional<RecordId> presence = Optional.empty();
 
     /// @throws NodeException if the request is invalid
-    public RevertPlanner(Revert revert, int maxPayload) {
+    public RevertPlanner(Revert revert, boolean skipsUnknown, int maxPayload) {
         if (revert.id().isPresent() && revert.time().isPresent()) {
             throw new NodeException(ErrorCode.INVALID, "a revert has an id or a time, not both");
         }
         if (revert.isPrefix() && revert.time().isEmpty()) {
             throw new NodeException(ErrorCode.INVALID, "the revert of a prefix needs a time");
         }
+        if (skipsUnknown && !revert.isPrefix()) {
+            throw new NodeException(ErrorCode.INVALID, "only the revert of a prefix can skip keys");
+        }
         this.revert = revert;
+        this.skipsUnknown = skipsUnknown;
         this.maxPayload = maxPayload;
         this.maxRecordBytes =
                 Math.min(maxPayload + SPARE_BYTES, Settings.MAX_PAYLOAD - 2 * WriteNote.MAX_MESSAGE_BYTES);
@@ -104,22 +120,66 @@ public final class RevertPlanner {
         if (key == null && !revert.isPrefix()) {
             throw unknown("this node has no history of the key '" + revert.key() + "'");
         }
-        for (int count = 1; key != null; key = view.next(), count++) {
+        int count = 0;
+        for (; key != null; key = view.next()) {
             try {
                 plan(key, millis);
             } catch (KeyTimeline.GapException gap) {
-                throw tooShort("'" + key.key() + "'", key.begins());
+                skipOrRefuse(key, tooShort("'" + key.key() + "'", key.begins()));
+            } catch (WrongClockException wrong) {
+                skipOrRefuse(key, String.valueOf(wrong.getMessage()));
             }
-            if (count % KEYS_PER_REPORT == 0) {
+            if (++count % KEYS_PER_REPORT == 0) {
                 progress.accept(new RevertProgress(false, KEYS_PER_REPORT, unreportedBytes));
                 unreportedBytes = 0;
             }
         }
-        if (revert.isPrefix() && view.horizon() > Math.max(0, millis)) {
-            throw tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon());
+        boolean lacksNames = revert.isPrefix() && view.horizon() > Math.max(0, millis);
+        if (lacksNames && !skipsUnknown) {
+            throw unknown(
+                    tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon()) + SKIP_ADVICE);
         }
+        RevertReport.Skipped left = new RevertReport.Skipped(skippedKeys, skipped, lacksNames);
+        if (!left.isEmpty() && skipped == count) {
+            throw unknown("this node knows the state of none of these keys at that time;"
+                    + " use a later time for --to, or another --node");
+        }
+        digest.update((lacksNames ? "unnamed\n" : "").getBytes(UTF_8));
         String id = HexFormat.of().formatHex(digest.digest(), 0, 12);
-        return new Planned(new RevertPlan(id, steps, changes, deletions, parts.size()), parts, presence);
+        return new Planned(new RevertPlan(id, steps, changes, deletions, parts.size()), left, parts, presence);
+    }
+
+    /// The id of the plan depends only on the name of a skipped key, so further writes of a busy key do not change it.
+    private void skipOrRefuse(KeyTimeline key, String problem) {
+        if (!skipsUnknown) {
+            throw unknown(problem + (revert.isPrefix() ? SKIP_ADVICE : idAdvice(key)));
+        }
+        digest.update(("skipped " + key.key() + "\n").getBytes(UTF_8));
+        if (++skipped <= RevertPlan.MAX_STEPS) {
+            skippedKeys.add(key.key());
+        }
+    }
+
+    private static String idAdvice(KeyTimeline key) {
+        return key.lastOtherValue()
+                .filter(each -> each.lifetime().expiresMillis() > each.millis())
+                .map(each -> "; --to " + HistoryPager.id(each) + " restores the last other value on this node, of "
+                        + time(each))
+                .orElse("");
+    }
+
+    /// If a key has returned with its deleted value, an older value would be a guess. Only the retry of the revert that
+    /// has restored the key succeeds.
+    private static Revision previous(KeyTimeline key) {
+        Revision previous = key.previous()
+                .orElseThrow(() -> unknown("the key '" + key.key() + "' has no earlier value"
+                        + (key.current().isPresent() ? "; 'rumor delete' removes it" : "")));
+        KeyEntry entry = key.entry();
+        boolean isRetry = entry != null && entry.attributes().isRevert();
+        if (!isRetry && key.current().filter(previous::hasSameValue).isPresent()) {
+            throw unknown("the key '" + key.key() + "' already has the value from before its deletion" + idAdvice(key));
+        }
+        return previous;
     }
 
     private void plan(KeyTimeline key, long millis) {
@@ -128,13 +188,10 @@ public final class RevertPlanner {
                     .filter(each -> HistoryPager.id(each).equals(revert.id().get()) && !each.isMissing())
                     .findFirst()
                     .orElseThrow(() -> unknown("the history of '" + key.key() + "' on this node has no write "
-                            + revert.id().get()));
+                            + revert.id().get() + "; pass a time to --to, or an id from 'rumor history'"));
             restore(key, Optional.of(write).filter(Revision::hasValue));
         } else if (revert.time().isEmpty()) {
-            restore(
-                    key,
-                    Optional.of(key.previous()
-                            .orElseThrow(() -> unknown("the key '" + key.key() + "' has no earlier value"))));
+            restore(key, Optional.of(previous(key)));
         } else if (!revert.isPrefix() || !key.all().getLast().lifetime().isWhileUp()) {
             checkClocks(key, millis);
             restore(key, key.at(millis));
@@ -145,11 +202,10 @@ public final class RevertPlanner {
         return new NodeException(ErrorCode.NOT_KNOWN, text);
     }
 
-    private static NodeException tooShort(String subject, long begins) {
-        return unknown(
-                "the history of " + subject + " does not reach back far enough: on this node, it is complete since "
-                        + Timestamps.format(Instant.ofEpochMilli(begins))
-                        + "; another member may have more, unless the values were purged");
+    private static String tooShort(String subject, long begins) {
+        return "the history of " + subject + " does not reach back far enough: on this node, it is complete since "
+                + Timestamps.format(Instant.ofEpochMilli(begins))
+                + "; another --node may have more, unless the values were purged";
     }
 
     /// Refuses if a clock was certainly wrong, and this decides whether a write precedes the time.
@@ -160,7 +216,7 @@ public final class RevertPlanner {
             next--;
         }
         if (next < all.size() && all.get(next).millis() > latestMillis) {
-            throw wrongClock(key.key(), all.get(next), "which is in the future; revert the key to an id");
+            throw new WrongClockException(key.key(), all.get(next), "which is in the future; revert the key to an id");
         }
         for (Revision earlier : all.subList(0, next)) {
             Revision kept = all.get(next - 1);
@@ -168,14 +224,18 @@ public final class RevertPlanner {
             // A rollout can lose against an older write, and a time in the future proves nothing.
             if (contradicts && !earlier.isOfRollout() && earlier.millis() <= latestMillis) {
                 String problem = "but follows a write of " + time(earlier) + "; revert the key to an id";
-                throw wrongClock(key.key(), kept, problem);
+                throw new WrongClockException(key.key(), kept, problem);
             }
         }
     }
 
-    private static NodeException wrongClock(String key, Revision write, String problem) {
-        return unknown("the clocks of the members disagree: the write "
-                + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
+    private static final class WrongClockException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        WrongClockException(String key, Revision write, String problem) {
+            super("the clocks of the members disagree: the write "
+                    + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
+        }
     }
 
     private static String time(Revision write) {
@@ -204,21 +264,21 @@ public final class RevertPlanner {
         }
     }
 
-    private static boolean isSame(Optional<Revision> current, Optional<Revision> target) {
+    /// The revert of a prefix does not renew a lifetime, because it would race with the program that renews it.
+    private boolean isSame(Optional<Revision> current, Optional<Revision> target) {
         if (current.isEmpty() || target.isEmpty()) {
             return current.isEmpty() && target.isEmpty();
         }
         Revision first = current.get();
         Revision second = target.get();
-        return first.flags() == second.flags()
-                && first.lifetime().equals(second.lifetime())
-                && Arrays.equals(first.value().read(), second.value().read());
+        return first.hasSameValue(second)
+                && (revert.isPrefix() || first.lifetime().equals(second.lifetime()));
     }
 
     private static KeyChange change(String key, Revision target) {
         long expires = target.lifetime().expiresMillis();
         if (expires <= target.millis()) {
-            throw wrongClock(key, target, "which is after its expiry; set the value again with --ttl");
+            throw new WrongClockException(key, target, "which is after its expiry; set the value again with --ttl");
         }
         return KeyChange.set(key, target.value().read())
                 .whileUp(target.lifetime().isWhileUp())

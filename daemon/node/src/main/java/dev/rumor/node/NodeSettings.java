@@ -235,7 +235,7 @@ public final class NodeSettings {
             0,
             100,
             10,
-            "Number of writes of each key in the history, including the current value. 0 deletes the history."));
+            "Number of changes of each key in the history, including the current value. 0 deletes the history."));
 
     public static final Setting<Long> HISTORY_SIZE = KEYS.add(Setting.size(
                     "history-size",

@@ -36,6 +36,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -333,7 +334,12 @@ public final class Rumor implements AutoCloseable {
 
     /// Returns the changes of a revert without making them.
     public CompletableFuture<RevertPlan> planRevert(Revert revert) {
-        return forApplication(session.history().plan(requireNonNull(revert, "revert")));
+        return planRevert(revert, false).thenApply(RevertReport::plan);
+    }
+
+    /// The dry run of [#revert(Revert, boolean, String, Wait)].
+    public CompletableFuture<RevertReport> planRevert(Revert revert, boolean skipUnknown) {
+        return forApplication(session.history().plan(requireNonNull(revert, "revert"), skipUnknown));
     }
 
     /// Writes earlier values again. Fails if the history is too short, or if a key changes meanwhile.
@@ -343,8 +349,17 @@ public final class Rumor implements AutoCloseable {
 
     /// Like [#revert(Revert)], with a message for the history, and with members to wait for.
     public CompletableFuture<Reverted> revert(Revert revert, String message, Wait wait) {
+        return revert(revert, false, message, wait)
+                .thenApply(report -> new Reverted(report.plan(), report.acknowledgement()));
+    }
+
+    /// Like [#revert(Revert, String, Wait)], and returns the skipped keys.
+    ///
+    /// @param skipUnknown whether the revert of a prefix leaves out the keys whose state at the time is unknown
+    public CompletableFuture<RevertReport> revert(Revert revert, boolean skipUnknown, String message, Wait wait) {
         requireNonNull(revert, "revert");
-        return forApplication(session.history().revert(revert, note(message), requireNonNull(wait, "wait")));
+        return forApplication(
+                session.history().revert(revert, skipUnknown, note(message), requireNonNull(wait, "wait")));
     }
 
     /// Removes the earlier values of a key from all members. They remain in a record log that has earlier broadcasts.

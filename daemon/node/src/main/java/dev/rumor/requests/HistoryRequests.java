@@ -15,7 +15,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.history.Authorship;
@@ -81,22 +81,27 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<RevertPlan> plan(Revert revert, Consumer<RevertProgress> steps) {
-        return session.queryKeys(answer -> prepare(revert, steps, answer, planned -> answer.succeeded(planned.plan())));
+    public CompletableFuture<RevertReport> plan(Revert revert, boolean skipUnknown, Consumer<RevertProgress> steps) {
+        return session.queryKeys(answer -> prepare(
+                revert, skipUnknown, steps, answer, planned -> answer.succeeded(planned.report(Optional.empty()))));
     }
 
     /// Needs the right for the whole prefix, because a revert of the readable part would look complete.
     ///
     /// @param next runs on the event loop
     private void prepare(
-            Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
+            Revert revert,
+            boolean skipUnknown,
+            Consumer<RevertProgress> steps,
+            Answer<?> answer,
+            Consumer<RevertPlanner.Planned> next) {
         int maxPayload = keys.parts().maxPayload();
         CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
                 revert.isPrefix(),
                 "",
                 () -> Checks.allow(rights().denial(Rights.Action.GET, revert.key())),
-                view -> new RevertPlanner(revert, maxPayload).plan(view, steps));
+                view -> new RevertPlanner(revert, skipUnknown, maxPayload).plan(view, steps));
         answer.whenComplete((result, failure) -> query.cancel(false));
         query.whenComplete((planned, failure) -> {
             if (failure != null) {
@@ -117,17 +122,18 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             throw new NodeException(
                     ErrorCode.INVALID,
                     "the earlier value of '" + key + "' exists only while " + write.node()
-                            + " is up (--while-up); revert it on that member");
+                            + " is up (--while-up); revert it on that member (--node)");
         }
     }
 
     @Override
-    public CompletableFuture<Reverted> revert(
-            Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
+    public CompletableFuture<RevertReport> revert(
+            Revert revert, boolean skipUnknown, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
         return session.start(answer -> {
             Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
             prepare(
                     revert,
+                    skipUnknown,
                     steps,
                     answer,
                     planned -> begin(revert, new Progress(planned, canMark(), note, wait, steps, answer)));
@@ -140,7 +146,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             WriteNote note,
             Wait last,
             Consumer<RevertProgress> steps,
-            Answer<Reverted> answer) {
+            Answer<RevertReport> answer) {
 
         Progress withoutMark() {
             return new Progress(planned, false, note, last, steps, answer);
@@ -151,7 +157,8 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
         RevertPlan plan = progress.planned().plan();
         if (!revert.plan().isEmpty() && !revert.plan().equals(plan.id())) {
             throw new NodeException(
-                    ErrorCode.CONDITION_FAILED, "the keys have changed since the plan was made; nothing was reverted");
+                    ErrorCode.CONDITION_FAILED,
+                    "the keys have changed since the plan was made; nothing was reverted, so repeat the revert");
         }
         if (!plan.isAtomic()) {
             if (revert.plan().isEmpty()) {
@@ -162,17 +169,18 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             }
             Semaphore permit = history().largeRevert();
             if (!permit.tryAcquire()) {
-                throw new NodeException(ErrorCode.OVERLOADED, "another large revert is running on this node");
+                throw new NodeException(
+                        ErrorCode.OVERLOADED, "another large revert is running on this node; repeat this one after it");
             }
             progress.answer().whenComplete((result, failure) -> permit.release());
         }
         if (plan.changes() == 0 && RequestHandler.needsMembers(progress.last())) {
             throw new NodeException(
                     ErrorCode.NOT_KNOWN,
-                    "no value differs on this node, so there is no write to wait for;"
+                    "no value differs on this node, so there is no write to wait for; omit --wait."
                             + " 'rumor status ID' shows which members have an earlier write");
         } else if (plan.changes() == 0) {
-            progress.answer().succeeded(new Reverted(plan, Optional.empty()));
+            progress.answer().succeeded(progress.planned().report(Optional.empty()));
         } else {
             write(progress, 0, 0);
         }
@@ -197,7 +205,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     private void write(Progress progress, int index, int written) {
         RevertPlan plan = progress.planned().plan();
         RevertPlanner.Part part = progress.planned().parts().get(index);
-        Answer<Reverted> answer = progress.answer();
+        Answer<RevertReport> answer = progress.answer();
         boolean isLast = index == plan.records() - 1;
         Wait wait = isLast ? progress.last() : Wait.local();
         Map<String, KeyAttributes> attributes = progress.isMarked() ? marked(part) : part.attributes();
@@ -213,7 +221,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 String done = "the revert has stopped after " + written + " of " + plan.changes() + " keys";
                 answer.failed(written == 0 ? NodeException.of(failure) : partial(done, failure));
             } else if (isLast) {
-                answer.succeeded(new Reverted(plan, Optional.of(result.acknowledgement())));
+                answer.succeeded(progress.planned().report(Optional.of(result.acknowledgement())));
             } else if (!answer.isDone()) {
                 progress.steps().accept(new RevertProgress(true, part.changes().size(), part.valueBytes()));
                 write(progress, index + 1, written + part.changes().size());

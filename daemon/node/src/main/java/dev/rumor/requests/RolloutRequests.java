@@ -113,6 +113,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     @Override
     public CompletableFuture<RolloutReport> undo(String id, WriteNote note) {
         return session.start(answer -> whenReady(answer, () -> {
+            find(id, ", and " + RolloutEngine.REVERT_ADVICE);
             RolloutView view = findToControl(id);
             requireContact("an undo");
             Attributes by = authorship(note.user(), note.message()).asRevert();
@@ -125,7 +126,8 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         if (parts.outOfContact().isPresent()) {
             throw new NodeException(
                     ErrorCode.NOT_READY,
-                    request + " needs current keys, but this node is out of contact with its cluster; use another one");
+                    request + " needs current keys, but this node is out of contact with its cluster;"
+                            + " use another one (--node)");
         }
     }
 
@@ -219,6 +221,10 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     private RolloutView find(String id) {
+        return find(id, "");
+    }
+
+    private RolloutView find(String id, String advice) {
         return parts.keys()
                 .rollouts()
                 .status(id)
@@ -227,7 +233,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                 .orElseThrow(() -> new NodeException(
                         ErrorCode.NOT_KNOWN,
                         "this node does not know the rollout " + MalformedException.quote(id)
-                                + "; 'rumor rollout list' shows the ids"));
+                                + "; 'rumor rollout list' shows the ids" + advice));
     }
 
     void whenReady(Answer<?> answer, Runnable action) {

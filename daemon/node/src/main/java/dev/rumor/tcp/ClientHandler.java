@@ -13,7 +13,6 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RevertProgress;
-import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
@@ -330,14 +329,16 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (request.isDryRun()) {
             answerLarge(
                     id,
-                    withProgress(id, steps -> session.history().plan(request.revert(), steps)),
-                    plan -> new Reply.Reverted(id, new Reverted(plan, Optional.empty()), wait));
+                    withProgress(id, steps -> session.history().plan(request.revert(), request.skipsUnknown(), steps)),
+                    result -> new Reply.Reverted(id, result, wait));
             return;
         }
         OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
         WriteNote note = note(request.message());
         await(
-                withProgress(id, steps -> session.history().revert(request.revert(), note, wait, steps)),
+                withProgress(
+                        id,
+                        steps -> session.history().revert(request.revert(), request.skipsUnknown(), note, wait, steps)),
                 result -> reply.complete(new Reply.Reverted(id, result, wait)),
                 failure -> reply.complete(failed(id, failure)));
     }

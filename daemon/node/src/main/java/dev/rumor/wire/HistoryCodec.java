@@ -17,7 +17,12 @@ final class HistoryCodec {
         try {
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
             return new Request.Revert(
-                    id, HistoryMapper.fromProtobuf(request), request.getDryRun(), request.getMessage(), wait);
+                    id,
+                    HistoryMapper.fromProtobuf(request),
+                    request.getSkipUnknown(),
+                    request.getDryRun(),
+                    request.getMessage(),
+                    wait);
         } catch (IllegalArgumentException invalid) {
             return ClientCodec.invalid(id, String.valueOf(invalid.getMessage()), 0);
         }

@@ -11,6 +11,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberFault;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
@@ -98,7 +99,7 @@ public sealed interface Reply {
     record HistoryPage(long id, dev.rumor.client.HistoryPage page) implements Reply {}
 
     /// The result of a revert or of its dry run.
-    record Reverted(long id, dev.rumor.client.Reverted result, Wait waitFor) implements Reply {}
+    record Reverted(long id, RevertReport result, Wait waitFor) implements Reply {}
 
     /// Precedes the result of a large revert.
     record RevertProgress(long id, dev.rumor.client.RevertProgress step) implements Reply {}

@@ -107,6 +107,18 @@ class RestoredClusterTest extends BackupNodes {
     }
 
     @Test
+    void omittedRepeatsAreNoGapAfterARestore() throws IOException {
+        Rumor old = start("n1", "old");
+        set(old, "rate", "100");
+        Stream.generate(() -> "oops").limit(15).forEach(each -> set(old, "rate", each));
+
+        Rumor restored = startRestored(backup(old), "n1");
+        assertThat(wholeHistory(restored)).hasSize(12).noneMatch(HistoryEntry::followsGap);
+        restored.revert(Revert.ofKey("rate")).join();
+        assertThat(get(restored, "rate")).isEqualTo("100");
+    }
+
+    @Test
     void keysAndHistoryAreTheSameAndRevertWorksAfterARestart() throws IOException {
         Rumor old = start("n1", "old");
         set(old, "rate", "100", "oops");

@@ -102,17 +102,29 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     void write(long millis, String key, String value, Lifetime lifetime) {
+        write(ORIGIN, millis, key, value, lifetime);
+    }
+
+    void write(Origin origin, long millis, String key, String value, Lifetime lifetime) {
         KeyEntry entry = map.find(key);
         Writes seen = new Writes(
                 map.removedTimestamp(),
                 entry == null ? List.of() : entry.writes().newest());
-        append(ORIGIN, millis, new Change(key, value == null ? null : value.getBytes(UTF_8), lifetime, seen));
+        append(origin, millis, new Change(key, value == null ? null : value.getBytes(UTF_8), lifetime, seen));
     }
 
     /// A write of another member that does not know the key.
     void createConcurrently(long millis, String key, String value) {
         Writes seen = new Writes(map.removedTimestamp(), List.of());
         append(new Origin("n2", 2), millis, new Change(key, value.getBytes(UTF_8), Lifetime.PERMANENT, seen));
+    }
+
+    /// A write of a member that was cut off arrives after newer ones.
+    void createLate(long millis, String key, String value) {
+        long newest = timestamp;
+        timestamp = 0;
+        createConcurrently(millis, key, value);
+        timestamp = newest;
     }
 
     private void append(Origin origin, long millis, Change change) {
@@ -227,8 +239,10 @@ public final class HistoryHost implements AutoCloseable {
 
     /// The values that the keys of the revert would have afterwards.
     public Map<String, String> after(Revert revert) {
-        var planned =
-                query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view, step -> {}));
+        var planned = query(
+                revert.key(),
+                revert.isPrefix(),
+                view -> new RevertPlanner(revert, false, 1_000).plan(view, step -> {}));
         Map<String, String> values = new TreeMap<>();
         map.stream(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
         for (RevertPlanner.Part part : planned.parts()) {

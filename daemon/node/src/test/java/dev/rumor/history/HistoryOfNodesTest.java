@@ -183,8 +183,8 @@ class HistoryOfNodesTest {
         assertThat(seen).containsExactly("3", "2", "1");
         assertFails(history.read(query.page("x"), ""), "invalid page");
         assertFails(history.read(HistoryQuery.ofKey("secret"), ""), "'get'");
-        assertFails(history.plan(Revert.ofPrefix("", Instant.MAX)), "'get'");
-        assertFails(history.revert(Revert.ofKey("open/a b"), WriteNote.NONE, Wait.local()), "'set'");
+        assertFails(history.plan(Revert.ofPrefix("", Instant.MAX), false), "'get'");
+        assertFails(history.revert(Revert.ofKey("open/a b"), false, WriteNote.NONE, Wait.local()), "'set'");
         assertFails(history.purge("open/c", false, WriteNote.NONE, Wait.local()), "'admin'");
     }
 

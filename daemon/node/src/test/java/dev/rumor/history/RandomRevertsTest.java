@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares reverts after random faults with the true states. `-Drevert.seeds=N` runs more seeds.
 class RandomRevertsTest {
@@ -27,14 +28,17 @@ class RandomRevertsTest {
     private final List<Map<String, String>> states = new ArrayList<>();
 
     private final Random random = new Random();
+    private boolean repeats;
     private int accepted;
     private int refused;
 
     @TempDir
     Path directory;
 
-    @Test
-    void aRevertRestoresTheTrueStateOrRefuses() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRevertRestoresTheTrueStateOrRefuses(boolean withRepeats) throws IOException {
+        repeats = withRepeats;
         for (int seed = 0; seed < Integer.getInteger("revert.seeds", 6); seed++) {
             random.setSeed(seed);
             states.clear();
@@ -45,7 +49,7 @@ class RandomRevertsTest {
                     write(host, random.nextInt(8) == 0);
                     injectFault(host);
                     check(host, "k", seed);
-                    check(host, "k" + random.nextInt(6), seed);
+                    check(host, "k" + random.nextInt(repeats ? 2 : 6), seed);
                 }
             }
         }
@@ -55,8 +59,8 @@ class RandomRevertsTest {
 
     private void write(HistoryHost host, boolean isConcurrent) {
         long millis = start.plusSeconds(states.size()).toEpochMilli();
-        String key = "k" + random.nextInt(6);
-        String value = !isConcurrent && random.nextInt(3) == 0 ? null : "v" + states.size();
+        String key = "k" + random.nextInt(repeats ? 2 : 6);
+        String value = nextValue(key, isConcurrent);
         if (isConcurrent) {
             host.createConcurrently(millis, key, value);
         } else {
@@ -64,6 +68,14 @@ class RandomRevertsTest {
         }
         states.add(new TreeMap<>(states.getLast()));
         states.getLast().compute(key, (same, old) -> value);
+    }
+
+    private String nextValue(String key, boolean isConcurrent) {
+        String current = states.getLast().get(key);
+        if (repeats && random.nextInt(5) > 0 && (current != null || !isConcurrent)) {
+            return current;
+        }
+        return !isConcurrent && random.nextInt(3) == 0 ? null : "v" + (repeats ? random.nextInt(2) : states.size());
     }
 
     private void injectFault(HistoryHost host) {
@@ -80,7 +92,7 @@ class RandomRevertsTest {
     }
 
     private void check(HistoryHost host, String key, int seed) {
-        int second = Math.max(0, states.size() - 1 - random.nextInt(25));
+        int second = Math.max(0, states.size() - 1 - random.nextInt(repeats ? 50 : 25));
         Instant time = start.plusSeconds(second);
         Map<String, String> expected = new TreeMap<>(states.get(second));
         expected.keySet().removeIf(each -> !each.startsWith(key));

@@ -8,6 +8,8 @@ import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertReport;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.entry.Attributes;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /// Gives the history records and commits without a node.
@@ -67,10 +71,17 @@ class StoredHistoryTest {
         assertThat(host.map().removedTimestamp()).isPositive();
     }
 
+    private RevertPlanner.Planned plan(Revert revert, boolean skipUnknown) {
+        return host.query(
+                revert.key(),
+                revert.isPrefix(),
+                view -> new RevertPlanner(revert, skipUnknown, 1 << 20).plan(view, step -> {}));
+    }
+
     private List<KeyChange> changes(Revert revert) {
-        var planned = host.query(
-                revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1 << 20).plan(view, step -> {}));
-        return planned.parts().stream().flatMap(part -> part.changes().stream()).toList();
+        return plan(revert, false).parts().stream()
+                .flatMap(part -> part.changes().stream())
+                .toList();
     }
 
     private Revert toNow(String prefix) {
@@ -141,9 +152,9 @@ class StoredHistoryTest {
 
     @Test
     void onlyManyReplacedValuesPushOutTheOldOnes() {
-        set("p/deleted", "1");
-        Revert revert = toNow("p/");
-        delete("p/deleted");
+        set("new/p/deleted", "1");
+        Revert revert = toNow("new/p/");
+        delete("new/p/deleted");
         forgetDeletions();
         IntStream.range(0, 40).forEach(k -> set("busy", "x".repeat(30_000)));
         IntStream.range(0, 5_000).forEach(k -> set("new/" + k, "x".repeat(100)));
@@ -151,13 +162,69 @@ class StoredHistoryTest {
         assertThat(host.page("busy").entries()).hasSizeGreaterThan(1);
 
         IntStream.range(0, 3_000).forEach(k -> set("new/" + k, "x"));
-        assertThatThrownBy(() -> changes(revert)).hasMessageContaining("'p/deleted' does not reach back");
+        assertThatThrownBy(() -> changes(revert)).hasMessageContaining("'new/p/deleted' does not reach back");
         assertThat(changes(Revert.ofKey("new/2800")).getFirst().value()).hasSize(100);
 
         IntStream.range(0, 5_000).forEach(k -> delete("new/" + k));
-        assertThatThrownBy(() -> changes(revert)).hasMessageContaining("deleted keys with the prefix 'p/'");
+        assertThatThrownBy(() -> changes(revert)).hasMessageContaining("deleted keys with the prefix 'new/p/'");
         host.close();
         assertThat(bytesOfHistory()).isLessThan(MAX_BYTES + 1_000);
+    }
+
+    @Test
+    void largeValuesLoseTheirOldestCopiesFirst() {
+        set("pay/limit", "1", "2", "3", "4");
+        set("pay/rules", "r".repeat(10_000), "oops");
+        for (int k = 0; k < 80; k++) {
+            set("block/" + k % 8, "x".repeat(10_000) + k);
+            host.save();
+        }
+
+        assertThat(host.page("pay/limit").entries()).hasSize(4);
+        assertThat(changes(Revert.ofKey("pay/rules")).getFirst().value()).hasSize(10_000);
+        IntStream.range(0, 8)
+                .forEach(k -> assertThat(host.page("block/" + k).entries()).hasSizeBetween(2, 6));
+    }
+
+    @Test
+    void neitherManyLargeKeysNorManySmallOnesDisplaceAllOthers() {
+        set("pay/limit", "1", "2", "3");
+        set("pay/rules", "r".repeat(2_000), "oops", "oops");
+        IntStream.range(0, 40).forEach(k -> set("block/" + k, "x".repeat(20_000), "y"));
+        assertThat(IntStream.range(0, 40))
+                .anyMatch(k -> !host.page("block/" + k).isComplete());
+        assertThat(host.page("pay/limit").entries()).hasSize(3);
+
+        IntStream.range(0, 3_000).forEach(k -> set("session/" + k, "1", null));
+        assertThat(host.page("session/0").isComplete()).isFalse();
+        assertThat(changes(Revert.ofKey("pay/rules")).getFirst().value()).hasSize(2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pay/limit, session/%d", "config/pay/limit, config/session/%d/state", "config/limit, config/z/%d"})
+    void manySmallValuesLeaveTheHistoryOfOtherFolders(String quiet, String busy) {
+        set(quiet, "1", "2", "3");
+        IntStream.range(0, 3_000).forEach(k -> set(busy.formatted(k), "1", "2", null));
+
+        assertThat(host.page(busy.formatted(0)).isComplete()).isFalse();
+        assertThat(changes(Revert.ofKey(busy.formatted(2_900)))).hasSize(1);
+        assertThat(host.page(quiet).entries()).hasSize(3);
+    }
+
+    @Test
+    void aRevertCanSkipWhatItDoesNotKnowAndSaysSo() {
+        set("p/a", "1");
+        Revert revert = toNow("p/");
+        delete("p/a");
+        host.copy(false, () -> set("p/gone", "1", null));
+        forgetDeletions();
+        assertThatThrownBy(() -> changes(revert)).hasMessageContainingAll("deleted keys", "--skip-unknown");
+        host.write(System.currentTimeMillis() + 3_600_000, "p/future", "1");
+
+        var planned = plan(revert, true);
+        assertThat(planned.skipped()).isEqualTo(new RevertReport.Skipped(List.of("p/future"), 1, true));
+        assertThat(planned.plan().steps()).map(RevertPlan.Step::key).containsExactly("p/a");
+        assertThatThrownBy(() -> plan(toNow("p/future"), true)).hasMessageContaining("none of these");
     }
 
     private long bytesOfHistory() {

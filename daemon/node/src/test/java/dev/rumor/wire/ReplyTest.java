@@ -28,7 +28,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
@@ -236,10 +236,13 @@ class ReplyTest {
         return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
     }
 
-    private static Reverted reverted() {
+    private static RevertReport reverted() {
         RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
         Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
-        return new Reverted(new RevertPlan("plan", List.of(step), 3, 0, 2), Optional.of(written));
+        return new RevertReport(
+                new RevertPlan("plan", List.of(step), 3, 0, 2),
+                new RevertReport.Skipped(List.of(), 0, false),
+                Optional.of(written));
     }
 
     private static RolloutStatus rollout() {

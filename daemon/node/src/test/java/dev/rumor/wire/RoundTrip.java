@@ -130,6 +130,7 @@ public final class RoundTrip {
             case Request.History history -> request.setHistory(HistoryMapper.toProtobuf(history.query()));
             case Request.Revert revert ->
                 request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
+                        .setSkipUnknown(revert.skipsUnknown())
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->

@@ -5,7 +5,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Revert;
-import dev.rumor.client.Reverted;
+import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.JsonFormat;
@@ -19,7 +19,6 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,7 +40,8 @@ final class HistoryEndpoint {
 
     List<Route> routes() {
         String[] ofKey = {"to", "dry_run", "plan", "message", "author", "wait", "within"};
-        String[] ofPrefix = Stream.concat(Stream.of("prefix"), Stream.of(ofKey)).toArray(String[]::new);
+        String[] ofPrefix = Stream.concat(Stream.of("prefix", "all", "skip_unknown"), Stream.of(ofKey))
+                .toArray(String[]::new);
         return List.of(
                 Route.get("/v1/history", this::readPrefix, "prefix", "limit", "page"),
                 Route.get("/v1/history/**", this::readKey, "limit", "page", "after"),
@@ -103,28 +103,31 @@ final class HistoryEndpoint {
                 .plan(request.parameter("plan").orElse(""));
         Wait wait = BroadcastEndpoint.parseWait(request);
         History history = sessions.of(request).history();
+        boolean skipUnknown = KeyEndpoint.flag(request, "skip_unknown");
         if (KeyEndpoint.flag(request, "dry_run")) {
-            return ApiResponse.after(
-                    history.plan(revert), plan -> reverted(new Reverted(plan, Optional.empty()), wait));
+            return ApiResponse.after(history.plan(revert, skipUnknown), result -> reverted(result, wait));
         }
         KeyEndpoint.checkWritable(isReadOnly);
         return ApiResponse.after(
-                history.revert(revert, KeyEndpoint.note(request), wait), result -> reverted(result, wait));
+                history.revert(revert, skipUnknown, KeyEndpoint.note(request), wait), result -> reverted(result, wait));
     }
 
     private static Revert parseRevert(ApiRequest request) {
         String target = request.parameter("to").orElse(null);
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
         return request.pathParameters().isEmpty()
-                ? RevertTarget.ofPrefix(request.parameter("prefix").orElse(""), target, now)
+                ? RevertTarget.ofPrefix(
+                        request.parameter("prefix").orElse(""), KeyEndpoint.flag(request, "all"), target, now)
                 : RevertTarget.ofKey(KeyEndpoint.key(request), target, now);
     }
 
-    private static ApiResponse reverted(Reverted result, Wait wait) {
+    private static ApiResponse reverted(RevertReport result, Wait wait) {
         boolean isReached =
                 result.acknowledgement().map(Acknowledgement::reached).orElse(true);
         return ApiResponse.encoding(
-                STEP_BYTES * result.plan().steps().size(),
+                STEP_BYTES
+                        * (result.plan().steps().size()
+                                + result.skipped().keys().size()),
                 () -> written(isReached, HistoryJson.reverted(result, !wait.isLocal())));
     }
 

@@ -347,9 +347,18 @@ paths:
       parameters:
         - name: prefix
           in: query
-          required: true
-          description: Must not be empty.
+          description: Must not be empty, except with `all`.
           schema: { type: string }
+        - name: all
+          in: query
+          description: Revert all keys, instead of a prefix.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
+        - name: skip_unknown
+          in: query
+          description: Leave out the keys whose state at the time is unknown, and list them in `skipped`.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
         - name: to
           in: query
           required: true
@@ -1984,6 +1993,15 @@ components:
         plan: { description: Identifies these changes., type: string }
         atomic: { description: Whether all changes become visible at the same time., type: boolean }
         count: { description: The number of all changes., $ref: "#/components/schemas/Count" }
+        skipped:
+          description: The keys that `skip_unknown` leaves as they are. Absent if the revert is complete.
+          type: object
+          required: [count, keys, unnamed]
+          properties:
+            count: { $ref: "#/components/schemas/Count" }
+            keys: { description: "The first 1,000 keys.", type: array, items: { type: string } }
+            unnamed: { description: Whether the node may also have lost the names of deleted keys., type: boolean }
+          additionalProperties: false
         changes:
           description: The first 1,000 changes, sorted by key.
           type: array

@@ -149,6 +149,7 @@ class OpenApiIT {
         checkChange(node, "POST", "/v1/revert/{key}", "?dry_run", 200);
         checkChange(node, "POST", "/v1/revert/{key}", "?plan=outdated", 412);
         checkChange(node, "POST", "/v1/revert", "?prefix=h/&to=0s&dry_run", 200);
+        checkChange(node, "POST", "/v1/revert", "?all&skip_unknown&to=0s&dry_run", 200);
         checkChange(node, "POST", "/v1/revert", "?to=1m", 400);
         checkChange(node, "DELETE", "/v1/history/{key}", "", 200);
         checkChange(node, "POST", "/v1/revert/{key}", "", 404);

@@ -11,6 +11,7 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.history.KeyTimeline;
+import dev.rumor.state.history.OldValue;
 import dev.rumor.state.history.Revision;
 import dev.rumor.state.map.Snapshot;
 import java.util.Arrays;
@@ -141,8 +142,18 @@ final class HistoryCheck implements SimulationObserver {
             // A late write can be the current value, and then follows the deletion that has replaced it.
             boolean isCurrent =
                     replaced != null && replaced.has(key.all().getLast().version());
+            // Values are unique, so only a deletion can repeat the write before it.
+            boolean isRepeat = replaced != null
+                    && replaced.isDeletion()
+                    && k > 0
+                    && key.all().get(k - 1).value() == OldValue.None.DELETED
+                    && key.all().stream().anyMatch(each -> each.omits(replaced.version.timestamp()));
             Violation.unless(
-                    replaced == null || isCurrent || replaced.version.timestamp() <= previous || key.gapBefore(k) > 0,
+                    replaced == null
+                            || isCurrent
+                            || isRepeat
+                            || replaced.version.timestamp() <= previous
+                            || key.gapBefore(k) > 0,
                     "the history of %s lacks the replaced write %s, and states no gap: %s",
                     host,
                     replaced,

@@ -9,7 +9,8 @@ import { Path } from "./key-parts.js";
 import { Diff, Reveal } from "./value.js";
 import { Card, Confirm, Conflict, Field, KeyName, Listing, Outcome, Pending, Problem, html } from "./widgets.js";
 
-const revert = parameters => call(url("v1/revert", parameters), { method: "POST" });
+// The review names the skipped keys, and its plan fails if they change.
+const revert = parameters => call(url("v1/revert", { ...parameters, all: !parameters.prefix, skip_unknown: true }), { method: "POST" });
 
 const dryRun = async (prefix, to) => ({ prefix, to, ...await revert({ prefix, to, dry_run: true }) });
 
@@ -36,12 +37,18 @@ function Step({ step }) {
     </td></tr>`;
 }
 
+function describeSkipped({ count, keys, unnamed } = {}) {
+  const names = count && `${keys.join(", ")}${count > keys.length ? ", …" : ""}`;
+  return (count ? ` The revert skips ${plural(count, "key")} whose state at that time is unknown: ${names}.` : "")
+    + (unnamed ? " Deleted keys can remain missing, because this node may have lost their names." : "");
+}
+
 function RevertReview({ plan, setPlan, onClose }) {
   const [note, noteFields] = useNote(...useState("")), { prefix, to, changes, count } = plan;
   async function confirm() {
     try {
       await revert({ prefix, to, plan: plan.plan, ...note });
-      onClose(`This node has reverted ${plural(count, "key")}.`);
+      onClose(`This node has reverted ${plural(count, "key")}.${describeSkipped(plan.skipped)}`);
     } catch (error) {
       const current = error.status === 412 ? await dryRun(prefix, to) : plan;
       if (current.plan === plan.plan) throw error;
@@ -54,6 +61,7 @@ function RevertReview({ plan, setPlan, onClose }) {
       <${Listing} items=${changes} noun="change" columns=${[]} words=${step => [step.key, step.action]}
         row=${step => html`<${Step} key=${step.key} step=${step} />`} />
       ${count > changes.length && html`<p class="notice warm">The list omits ${plural(count - changes.length, "further key")}.</p>`}
+      ${plan.skipped && html`<p class="notice warm">${describeSkipped(plan.skipped)}</p>`}
       ${!plan.atomic && html`<p class="notice warm">This revert needs several records, so it is not atomic.</p>`}
       <${Confirm} label="Revert ${plural(count, "key")}" isDangerous onConfirm=${confirm} onCancel=${() => onClose()}>${noteFields}<//>
     <//>`;
@@ -62,10 +70,11 @@ function RevertReview({ plan, setPlan, onClose }) {
 export function FolderHistory({ query: { prefix = "" } }) {
   const [isShown, setShown] = useState(false), [plan, setPlan] = useState(null);
   const [time, setTime] = useState(""), [outcome, setOutcome] = useState(), action = useAction();
-  const mayRevert = useAccess().mayChange(prefix) && prefix;
+  const mayRevert = useAccess().mayChange(prefix);
   const read = parameters => call(url("v1/history", { prefix, ...parameters }));
   const close = text => { setPlan(null); setOutcome(text); };
-  const review = next => next.count ? setPlan(next) : close("All keys already have their values of that time.");
+  const review = next => next.count ? setPlan(next)
+    : close(next.skipped ? `No known value differs.${describeSkipped(next.skipped)}` : "All keys already have their values of that time.");
   const begin = to => action.handle(async () => {
     scrollTo(0, 0);
     setOutcome(null);

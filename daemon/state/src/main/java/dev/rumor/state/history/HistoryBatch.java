@@ -13,7 +13,7 @@ public final class HistoryBatch {
     private final int values;
     private long memory;
 
-    /// @param values the most revisions of one key
+    /// @param values the most changes of one key
     public HistoryBatch(int values) {
         this.values = values;
     }
@@ -34,7 +34,7 @@ public final class HistoryBatch {
         if (before != null && (key.all().isEmpty() || !key.all().getLast().isWrite(before.version()))) {
             memory += key.add(Revision.of(before));
         }
-        memory += key.add(write) - key.keepNewest(values);
+        memory += key.add(write) - key.keepChanges(values);
     }
 
     /// Copies the revisions of the selected keys, which begin at `from`.

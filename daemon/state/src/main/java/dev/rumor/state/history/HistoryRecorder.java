@@ -27,7 +27,7 @@ public final class HistoryRecorder {
     private long horizon;
     private long recordsBeforePurge;
 
-    /// @param values how many writes of each key remain, including the current one; 0 for no history
+    /// @param values how many changes of each key remain, including the current one; 0 for no history
     public HistoryRecorder(StateMap map, int values, LongSupplier wallMillis) {
         this.map = map;
         this.values = values;

@@ -23,6 +23,8 @@ final class HistoryRows {
     // The bits above the ordinal of the past.
     private static final int OF_ROLLOUT = 4;
     private static final int UNKNOWN_END = 8;
+    private static final int REPEAT = 16;
+    private static final int REPEATED_PAST = 32;
 
     // The lengths of values follow these two numbers.
     private static final int DELETED = 0;
@@ -111,7 +113,9 @@ final class HistoryRows {
             gone.remove(nameOfValue(key, revision.version()));
             rows.put(Table.OLD_VALUES, nameOfValue(key, revision.version()), value.read());
         }
-        int bits = revision.past().ordinal()
+        int bits = revision.storedPast().ordinal()
+                | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
+                | (revision.isRepeat() ? REPEAT : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         row.number(bits)
@@ -140,9 +144,12 @@ final class HistoryRows {
                             row.text(),
                             row.text(),
                             (bits & OF_ROLLOUT) != 0,
-                            Revision.Past.values()[bits % OF_ROLLOUT],
+                            (bits & REPEATED_PAST) != 0
+                                    ? Revision.Past.REPEATED
+                                    : Revision.Past.values()[bits % OF_ROLLOUT],
                             row.number(),
-                            (bits & UNKNOWN_END) != 0));
+                            (bits & UNKNOWN_END) != 0,
+                            (bits & REPEAT) != 0));
         }
         return revisions;
     }

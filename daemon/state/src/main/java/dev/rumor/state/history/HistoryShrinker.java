@@ -1,57 +1,80 @@
 package dev.rumor.state.history;
 
-import java.util.Arrays;
+import dev.rumor.state.history.HistoryShare.Group;
+import dev.rumor.state.history.HistoryShare.Place;
+import java.util.ArrayList;
+import java.util.List;
 
-/// Chooses the revisions that a full history keeps. It first [counts][#count] all keys, and then
-/// [shrinks][#shrink] each of them.
+/// Chooses the revisions that a full history keeps. It reads all keys three times: it finds the large folders,
+/// [counts][#count] their revisions, and then [shrinks][#shrink] each key.
 ///
-/// Earlier values, the names of deleted keys, and the authors of current values have separate shares, so that an
-/// import of many new keys removes no earlier value. Each share loses its oldest part. The age of a value begins
-/// when it is replaced.
+/// The previous value of each key, older values, the names of deleted keys, and the authors of current values have
+/// separate [shares][HistoryShare], so that an import of many new keys removes no earlier value. The age of a value
+/// begins when it is replaced.
 final class HistoryShrinker {
 
-    /// An age class is the beginning of a `float`, so neighbours differ by about 1 %.
-    private static final int AGE_SHIFT = 17;
+    /// Revisions of a key that remain together or not at all.
+    ///
+    /// @param first the index of the oldest one
+    private record Part(HistoryShare share, Place place, int first, long bytes) {}
 
-    private static final int AGES = 64 * 64;
-
-    // The bytes of each age class: first those that exist, and after the division those that may remain.
-    private final long[] values = new long[AGES];
-    private final long[] deleted = new long[AGES];
-    private final long[] current = new long[AGES];
+    private final HistoryShare previous = new HistoryShare();
+    private final HistoryShare older = new HistoryShare();
+    private final HistoryShare deleted = new HistoryShare();
+    private final HistoryShare current = new HistoryShare();
 
     // The newest revisions of the keys with earlier values, which change their share when they lose these values.
-    private final long[] laterDeleted = new long[AGES];
-    private final long[] laterCurrent = new long[AGES];
+    private final HistoryShare laterDeleted = new HistoryShare();
+    private final HistoryShare laterCurrent = new HistoryShare();
 
+    private final LargeFolders folders;
     private final long now;
     private long horizon;
     private long countedBytes;
+    private boolean hasFolders;
     private boolean isDivided;
 
     /// Where the current pass continues.
     String nextKey = "";
 
-    HistoryShrinker(long nowMillis) {
+    HistoryShrinker(long nowMillis, long historyBytes) {
+        this.folders = new LargeFolders(historyBytes);
         this.now = nowMillis;
     }
 
-    private int age(Revision revision) {
-        float millis = Math.max(1, now - revision.millis());
-        return (Float.floatToIntBits(millis) - Float.floatToIntBits(1)) >>> AGE_SHIFT;
+    private Place place(Group group, Revision successor) {
+        return Place.of(group, now - successor.millis());
     }
 
     private static boolean isCurrent(Revision newest) {
         return newest.isMissing() && newest.lifetime().isPermanent();
     }
 
-    private static boolean hasValues(Revisions key) {
-        return key.all().size() > 1 || key.all().getLast().hasValue();
-    }
-
-    /// The age of a revision is that of its successor.
-    private int age(Revisions key, int index) {
-        return age(key.all().get(Math.min(index + 1, key.all().size() - 1)));
+    /// The newest part comes first, and has all that a revert to the previous value needs.
+    private List<Part> parts(Revisions key) {
+        List<Revision> all = key.all();
+        List<Part> parts = new ArrayList<>();
+        if (all.size() == 1 && !all.getLast().hasValue()) {
+            return parts;
+        }
+        String folder = folders.of(key.key());
+        Revision successor = all.getLast();
+        int largest = 0; // a small value cannot remain without the larger ones that follow it
+        boolean hasValue = false;
+        long bytes = 0;
+        for (int k = all.size() - 1; k >= 0; k--) {
+            Revision each = all.get(k);
+            largest = Math.max(largest, each.value().length());
+            hasValue |= each.hasValue();
+            bytes += each.size(key.key());
+            if (k == 0 || hasValue && !each.isRepeat()) {
+                parts.add(new Part(
+                        parts.isEmpty() ? previous : older, place(Group.of(folder, largest), successor), k, bytes));
+                successor = each;
+                bytes = 0;
+            }
+        }
+        return parts;
     }
 
     long countedBytes() {
@@ -62,64 +85,61 @@ final class HistoryShrinker {
         return isDivided;
     }
 
+    boolean hasFolders() {
+        return hasFolders;
+    }
+
+    /// @param page empty after the last key
+    void findFolders(List<Revisions> page) {
+        page.forEach(key -> folders.add(key.key(), key.size()));
+        if (page.isEmpty()) {
+            folders.finish();
+            hasFolders = true;
+        }
+    }
+
     void count(Revisions key) {
         countedBytes += key.size();
+        Repeats.compact(key.all());
+        List<Part> parts = parts(key);
+        parts.forEach(each -> each.share().add(each.place(), each.bytes()));
         Revision newest = key.all().getLast();
-        long[] share = isCurrent(newest) ? current : deleted;
-        if (hasValues(key)) {
-            share = isCurrent(newest) ? laterCurrent : laterDeleted;
-            for (int k = 0; k < key.all().size(); k++) {
-                values[age(key, k)] += key.all().get(k).size(key.key());
-            }
+        long bytes = newest.withoutValue().size(key.key());
+        if (parts.isEmpty()) {
+            (isCurrent(newest) ? current : deleted).add(place(Group.NAMES, newest), bytes);
+        } else {
+            (isCurrent(newest) ? laterCurrent : laterDeleted)
+                    .add(parts.getFirst().place(), bytes);
         }
-        share[age(newest)] += newest.withoutValue().size(key.key());
     }
 
     /// The shares leave room for new revisions, so that the history does not shrink again at once.
     void divide(long maxBytes) {
         isDivided = true;
-        for (int age = limit(values, maxBytes / 2); age < AGES; age++) {
-            deleted[age] += laterDeleted[age];
-            current[age] += laterCurrent[age];
-        }
-        limit(deleted, maxBytes / 16);
-        limit(current, maxBytes / 16);
-    }
-
-    /// Returns the first age class that loses bytes.
-    private static int limit(long[] share, long bytes) {
-        int first = AGES;
-        long rest = bytes;
-        for (int age = 0; age < AGES; age++) {
-            if (share[age] > rest) {
-                share[age] = rest;
-                first = Math.min(first, age);
-            }
-            rest -= share[age];
-        }
-        Arrays.fill(share, 0, first, Long.MAX_VALUE); // commits add revisions during the pass
-        return first;
-    }
-
-    private static boolean take(long[] share, int age, Revisions key, int index) {
-        long bytes = key.all().get(index).size(key.key());
-        boolean fits = share[age] >= bytes;
-        share[age] -= fits ? bytes : 0;
-        return fits;
+        // Deleted keys can fill the first share for ever, so the second one has a minimum.
+        older.limit(Math.max(previous.limit(maxBytes / 2), maxBytes / 16));
+        deleted.addWhereLost(laterDeleted, previous);
+        current.addWhereLost(laterCurrent, previous);
+        deleted.limit(maxBytes / 16);
+        current.limit(maxBytes / 16);
     }
 
     void shrink(Revisions key) {
+        Repeats.compact(key.all());
         Revision newest = key.all().getLast();
         int first = key.all().size();
-        while (first > 0 && hasValues(key) && take(values, age(key, first - 1), key, first - 1)) {
-            first--;
+        for (Part each : parts(key)) {
+            if (!each.share().take(each.place(), each.bytes())) {
+                break;
+            }
+            first = each.first();
         }
         int kept = key.all().size() - first;
         horizon = Math.max(horizon, key.lastRecreation(first));
         key.keepNewest(Math.max(1, kept));
         if (kept == 0) {
             key.removeValue(0);
-            if (!take(isCurrent(newest) ? current : deleted, age(newest), key, 0)) {
+            if (!(isCurrent(newest) ? current : deleted).take(place(Group.NAMES, newest), key.size())) {
                 key.keepNewest(0);
                 horizon = isCurrent(newest) ? horizon : Math.max(horizon, newest.millis());
             }

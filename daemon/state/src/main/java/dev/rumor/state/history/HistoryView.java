@@ -83,7 +83,8 @@ public final class HistoryView {
         List<KeyTimeline> timelines = new ArrayList<>();
         for (Revisions key : all.keys().values()) {
             KeyEntry entry = entries.get(key.key());
-            key.keepNewest(history.values());
+            key.keepChanges(history.values());
+            Repeats.expand(key.all(), each -> state.purges().covers(key.key(), each.timestamp()));
             timelines.add(new KeyTimeline(key.key(), key.ranked(entry), entry, gapEnd, horizon));
         }
         return timelines.iterator();

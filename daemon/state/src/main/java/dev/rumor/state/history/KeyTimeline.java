@@ -5,6 +5,7 @@ import dev.rumor.state.entry.KeyEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The writes of one key, and the gaps between them.
@@ -37,12 +38,13 @@ public record KeyTimeline(
         }
         Revision write = all.get(index);
         long known = before == null ? 0 : before.timestamp();
-        if (before != null && before.hasUnknownEnd() || lacksWriteBetween(known, write.timestamp())) {
+        if (before != null && (before.hasUnknownEnd() || interruptsRepeats(index - 1))
+                || lacksWriteBetween(known, write.timestamp())) {
             return write.millis();
         }
         return switch (write.past()) {
             case UNKNOWN, REMOVED -> write.millis();
-            case REPLACED -> Math.min(latestDeletion(before), write.millis());
+            case REPLACED, REPEATED -> Math.min(latestDeletion(before), write.millis());
             case CREATED -> {
                 long forgotten = Math.min(horizon, write.earlier() >>> Run.CLOCK_COUNTER_BITS);
                 if (needsDeletion && write.earlier() >= known) {
@@ -69,11 +71,25 @@ public record KeyTimeline(
         LongPredicate isLacking = write -> write > after && write < before && !contains(write);
         return entry != null && entry.writes().newest().stream().anyMatch(each -> isLacking.test(each.timestamp()))
                 || all.stream()
-                        .anyMatch(each -> each.past() == Revision.Past.REPLACED && isLacking.test(each.earlier()));
+                        .anyMatch(
+                                each -> (each.past() == Revision.Past.REPLACED || each.past() == Revision.Past.REPEATED)
+                                        && isLacking.test(each.earlier()));
     }
 
     private boolean contains(long timestamp) {
-        return all.stream().anyMatch(each -> each.timestamp() == timestamp);
+        return all.stream().anyMatch(each -> each.timestamp() == timestamp || each.omits(timestamp));
+    }
+
+    /// The revisions that stand for omitted writes directly after this index.
+    private Stream<Revision> omittingAfter(int index) {
+        return all.subList(index + 1, all.size()).stream()
+                .filter(each -> each.past() == Revision.Past.REPEATED
+                        && each.earlier() <= all.get(index).timestamp());
+    }
+
+    /// Another value can arrive late between omitted writes. One of them has replaced it, at an unknown time.
+    private boolean interruptsRepeats(int index) {
+        return omittingAfter(index).anyMatch(each -> !each.hasSameValue(all.get(index)));
     }
 
     /// Like [#gapBefore], but a write whose value is missing is a gap too.
@@ -103,15 +119,36 @@ public record KeyTimeline(
             throw new GapException();
         }
         // A gap that ends before the next write ends with a deletion.
-        if (next == 0 || gap > 0 || all.get(next - 1).lifetime().expiresMillis() <= millis) {
+        if (next == 0 || gap > 0 || hasExpired(next - 1, millis)) {
             return Optional.empty();
         }
         return valueOf(all.get(next - 1));
     }
 
-    /// The last value before the current state; empty if there was none.
+    /// Omitted writes have renewed the lifetime in time.
+    private boolean hasExpired(int index, long millis) {
+        return all.get(index).lifetime().expiresMillis() <= millis
+                && omittingAfter(index).findAny().isEmpty();
+    }
+
+    /// The newest known value that the key does not have now, even if a gap follows it.
+    public Optional<Revision> lastOtherValue() {
+        Optional<Revision> current = current();
+        return all.reversed().stream()
+                .filter(each ->
+                        each.hasValue() && current.filter(each::hasSameValue).isEmpty())
+                .findFirst();
+    }
+
+    /// The last value before the last change; empty if there was none.
     public Optional<Revision> previous() {
-        int next = all.size() - (current().isPresent() ? 1 : 0);
+        Optional<Revision> current = current();
+        int next = all.size() - (current.isPresent() ? 1 : 0);
+        while (next > 0
+                && gapBefore(next) == 0
+                && current.filter(all.get(next - 1)::hasSameValue).isPresent()) {
+            next--;
+        }
         for (; next > 0 && gapBefore(next) == 0; next--) {
             Optional<Revision> value = valueOf(all.get(next - 1));
             if (value.isPresent()) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isOfRollout whether the write loses against each plain write that it has not seen
 /// @param earlier a timestamp whose meaning depends on `past`
 /// @param hasUnknownEnd whether a comparison has deleted the value. It does not name the writes that have followed
+/// @param isRepeat whether the revision before it is known to have the [same value][#hasSameValue]
 public record Revision(
         WriteVersion version,
         long millis,
@@ -26,7 +27,11 @@ public record Revision(
         boolean isOfRollout,
         Past past,
         long earlier,
-        boolean hasUnknownEnd) {
+        boolean hasUnknownEnd,
+        boolean isRepeat) {
+
+    /// An expiry and the time of its write come from two readings of a clock, so equal TTLs can differ slightly.
+    private static final long TTL_TOLERANCE_MILLIS = 1_000;
 
     /// The state of the key before the write. The store contains the ordinals, and the higher one wins in a merge.
     public enum Past {
@@ -37,7 +42,37 @@ public record Revision(
         /// The writer did not know the key. `earlier` is the newest deletion that it had forgotten, or 0.
         CREATED,
         /// The history has removed the previous write.
-        REMOVED
+        REMOVED,
+        /// The history omits writes since the timestamp `earlier`, which all had this value. Files contain a flag and
+        /// [Revision#storedPast].
+        REPEATED
+    }
+
+    public Revision(
+            WriteVersion version,
+            long millis,
+            OldValue value,
+            Lifetime lifetime,
+            long flags,
+            String author,
+            String message,
+            boolean isOfRollout,
+            Past past,
+            long earlier,
+            boolean hasUnknownEnd) {
+        this(
+                version,
+                millis,
+                value,
+                lifetime,
+                flags,
+                author,
+                message,
+                isOfRollout,
+                past,
+                earlier,
+                hasUnknownEnd,
+                false);
     }
 
     static Revision of(WriteVersion version, long millis, Change change, String topic, Attributes ofRecord) {
@@ -127,6 +162,37 @@ public record Revision(
         return version.isSameWrite(other);
     }
 
+    /// Whether both are deletions, or have the same bytes, flags and kind of lifetime. False if a value is missing.
+    public boolean hasSameValue(Revision other) {
+        if (!hasValue() || !other.hasValue()) {
+            return isDeletion() && other.isDeletion();
+        }
+        return flags == other.flags
+                && value.length() == other.value.length()
+                && (lifetime.equals(other.lifetime) || hasSameTtl(other))
+                && Arrays.equals(value.read(), other.value.read());
+    }
+
+    private boolean hasSameTtl(Revision other) {
+        long own = lifetime.expiresMillis() - millis;
+        long others = other.lifetime.expiresMillis() - other.millis;
+        return lifetime.isWhileUp() == other.lifetime.isWhileUp()
+                && Math.abs(own - others) <= TTL_TOLERANCE_MILLIS + Math.min(own, others) / 100;
+    }
+
+    /// Whether this revision stands for the omitted writes around this timestamp.
+    public boolean omits(long timestamp) {
+        return past == Past.REPEATED && earlier < timestamp && timestamp < timestamp();
+    }
+
+    /// The past that release 0.4 reads. It must see a gap in place of omitted renewals, or it would assume an expiry.
+    public Past storedPast() {
+        if (past != Past.REPEATED) {
+            return past;
+        }
+        return lifetime.isPermanent() ? Past.REPLACED : Past.REMOVED;
+    }
+
     /// Combines two reports of the same write. A copy of the map can report a deleted value as a deletion.
     Revision merge(Revision later) {
         Revision informed = later.past.compareTo(past) > 0 ? later : this;
@@ -141,19 +207,32 @@ public record Revision(
                 isOfRollout,
                 informed.past,
                 informed.earlier,
-                hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion());
+                hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion(),
+                isRepeat && (!isDeletion() || later.isDeletion()));
     }
 
     Revision withoutValue() {
-        return hasValue() ? with(OldValue.None.MISSING, past) : this;
+        return hasValue() ? withValue(OldValue.None.MISSING) : this;
     }
 
     /// Only a creation needs a mark, because each other write names its predecessor.
     Revision asOldest() {
-        return past == Past.CREATED ? with(value, Past.REMOVED) : this;
+        return past == Past.CREATED ? withPast(Past.REMOVED, earlier) : this;
     }
 
-    private Revision with(OldValue newValue, Past newPast) {
+    Revision withValue(OldValue newValue) {
+        return with(newValue, past, earlier, isRepeat);
+    }
+
+    Revision withPast(Past newPast, long newEarlier) {
+        return with(value, newPast, newEarlier, isRepeat);
+    }
+
+    Revision withRepeat(boolean repeats) {
+        return repeats == isRepeat ? this : with(value, past, earlier, repeats);
+    }
+
+    private Revision with(OldValue newValue, Past newPast, long newEarlier, boolean repeats) {
         return new Revision(
                 version,
                 millis,
@@ -164,14 +243,16 @@ public record Revision(
                 message,
                 isOfRollout,
                 newPast,
-                earlier,
-                hasUnknownEnd);
+                newEarlier,
+                hasUnknownEnd,
+                repeats);
     }
 
     /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing
     /// is lost if both have the same value, or if this value had expired.
     public boolean isLostTo(Revision next) {
-        boolean isUnseen = (next.past == Past.REPLACED || next.past == Past.CREATED)
+        boolean isUnseen = next.past != Past.UNKNOWN
+                && next.past != Past.REMOVED
                 && next.earlier < timestamp()
                 && !next.version.id().origin().equals(version.id().origin());
         if (!isUnseen || lifetime.expiresMillis() <= next.millis) {

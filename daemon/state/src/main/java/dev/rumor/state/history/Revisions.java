@@ -28,24 +28,40 @@ record Revisions(String key, List<Revision> all) {
             Revision known = all.get(k);
             if (known.isWrite(added.version())) {
                 all.set(k, known.merge(added));
+                if (!known.hasValue() && added.hasValue()) {
+                    Repeats.valueFound(all, k);
+                }
                 return memory(all.get(k)) - memory(known);
             }
             index = known.version().compareTo(added.version()) > 0 ? k : index;
         }
         all.add(index, added);
+        Repeats.inserted(all, index);
         return memory(added);
     }
 
-    /// Returns the freed memory.
-    long keepNewest(int count) {
-        long freed = 0;
-        while (all.size() > count) {
-            freed += memory(all.removeFirst());
+    /// Keeps this many changes, and all repeats among this many writes. Returns the freed memory.
+    long keepChanges(int count) {
+        if (all.size() <= count) {
+            return 0;
         }
-        if (freed > 0 && count > 0) {
-            all.set(0, all.getFirst().asOldest());
+        long before = memory();
+        Repeats.omit(all, Math.max(1, count));
+        int first = all.size();
+        for (int changes = 0; first > 0 && changes < count; first--) {
+            changes += all.get(first - 1).isRepeat() ? 0 : 1;
         }
-        return freed;
+        keepNewest(all.size() - first);
+        return before - memory();
+    }
+
+    void keepNewest(int count) {
+        if (all.size() > count) {
+            all.subList(0, all.size() - count).clear();
+            if (count > 0) {
+                all.set(0, all.getFirst().asOldest());
+            }
+        }
     }
 
     /// The time of the last of these oldest revisions that has created the key again, or 0. If the history drops
@@ -95,8 +111,15 @@ record Revisions(String key, List<Revision> all) {
         all.set(index, all.get(index).withoutValue());
     }
 
-    private long memory(Revision revision) {
+    private long memory() {
+        long sum = 0;
+        for (Revision each : all) {
+            sum += memory(each);
+        }
+        return sum;
+    }
 
+    private long memory(Revision revision) {
         long texts =
                 key.length() + revision.author().length() + revision.message().length();
         return OVERHEAD_BYTES + 2 * texts + revision.value().length();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The history in the store, and its limits. It belongs to the thread of the store.
 public final class StoredHistory {
 
-    /// @param values how many writes of each key remain, including the current one; 0 for no history
+    /// @param values how many changes of each key remain, including the current one; 0 for no history
     /// @param batchMemory the size at which a batch is committed
     public record Options(int values, long maxBytes, long batchMemory) {}
 
@@ -23,7 +23,7 @@ public final class StoredHistory {
     private record Summary(long horizon, long bytes, long erased) {}
 
     private static final int PAGES_PER_COMMIT = 8;
-    private static final int SHRINK_PAGES = 8 * PAGES_PER_COMMIT;
+    private static final int SHRINK_PAGES = 12 * PAGES_PER_COMMIT;
 
     private final RowStore store;
     private final HistoryRows rows;
@@ -114,11 +114,14 @@ public final class StoredHistory {
 
     /// The map has the current value. A key with large values keeps fewer of them, and leaves room for the others.
     private void limit(Revisions key, HistoryState state) {
-        key.keepNewest(options.values());
+        key.keepChanges(options.values());
         state.purges().applyTo(key);
         KeyEntry current = state.map().get(key.key());
         if (current != null && key.all().getLast().isWrite(current.version())) {
             key.removeValue(key.all().size() - 1);
+        }
+        if (key.size() > options.maxBytes() / 4) {
+            Repeats.compact(key.all());
         }
         long bytes = 0;
         for (int k = key.all().size() - 1; k >= 0; k--) {
@@ -147,13 +150,13 @@ public final class StoredHistory {
         }
     }
 
-    /// Continues to remove the oldest revisions if the history is too large, and returns whether it is not done. A call
+    /// Continues to remove revisions if the history is too large, and returns whether it is not done. A call
     /// reads a limited number of pages, because the next commit waits for it.
     public boolean shrink(long nowMillis) {
         Summary summary = summary(nowMillis);
         long bytes = summary.bytes();
         HistoryShrinker pass = shrinker == null && (bytes < 0 || bytes > options.maxBytes())
-                ? new HistoryShrinker(nowMillis)
+                ? new HistoryShrinker(nowMillis, Math.max(bytes, options.maxBytes()))
                 : shrinker;
         shrinker = null; // a failure begins again
         for (int pages = 1; pass != null && pages <= SHRINK_PAGES; pages++) {
@@ -165,6 +168,8 @@ public final class StoredHistory {
                 }
                 horizon = Math.max(horizon, pass.horizon());
                 pass = page.isEmpty() ? null : pass;
+            } else if (!pass.hasFolders()) {
+                pass.findFolders(page);
             } else if (page.isEmpty()) {
                 bytes = bytes < 0 ? pass.countedBytes() : bytes;
                 pass.divide(options.maxBytes());

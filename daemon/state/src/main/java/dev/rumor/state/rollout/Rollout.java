@@ -281,6 +281,17 @@ final class Rollout {
         return cause == RolloutEnd.Cause.COMPLETED && !definition.changedItems().isEmpty() ? endEntry() : null;
     }
 
+    /// Whether the rollout has changed values, and all its keys still have them.
+    boolean isUndoable() {
+        return finalWrite() != null && definition.items().stream().allMatch(each -> hasValue(each.key(), each.value()));
+    }
+
+    /// @param value null for a key that does not exist
+    boolean hasValue(String key, byte @Nullable [] value) {
+        KeyEntry current = map.get(key);
+        return Arrays.equals(current == null ? null : current.value(), value);
+    }
+
     /// Whether a member has undone the final write because it has lost a race. The undo of a client does not count.
     boolean isUndone() {
         return visible(RolloutKeys.undone(id)) != null;

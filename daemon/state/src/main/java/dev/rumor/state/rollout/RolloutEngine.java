@@ -30,8 +30,8 @@ import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutDefinition.Item;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +55,10 @@ import org.jspecify.annotations.Nullable;
 public final class RolloutEngine {
 
     static final int MAX_RUNNING = 16;
+
+    /// For a client that cannot undo a rollout because it was deleted.
+    public static final String REVERT_ADVICE =
+            "'rumor revert --prefix PREFIX --to TIME' restores values from the history";
 
     private static final String PREVIEW_ID = "dry-run";
     private static final String PURGES = SystemKeys.of(Purges.NAMES);
@@ -347,24 +351,45 @@ public final class RolloutEngine {
     public Preparation undo(String id, Attributes by) {
         Rollout rollout = index.find(id);
         if (rollout == null || index.isPurged(rollout)) {
-            return invalid("this node does not have the earlier values of the rollout " + id);
+            return invalid("this node does not have the earlier values of the rollout " + id + "; " + REVERT_ADVICE);
         } else if (rollout.cause() != RolloutEnd.Cause.COMPLETED
                 || rollout.definition.changedItems().isEmpty()) {
             return invalid("the rollout " + id
-                    + (rollout.isRunning() ? " has not completed; abort it instead" : " has changed no stable value"));
+                    + (rollout.isRunning()
+                            ? " has not completed; abort it instead"
+                            : " has changed no stable value" + undoAdvice(rollout)));
         }
         List<Draft> drafts = new ArrayList<>();
         for (Item item : rollout.definition.items()) {
-            KeyEntry current = context.map().get(item.key());
-            if (records.isWriting(item.key())
-                    || !Arrays.equals(current == null ? null : current.value(), item.value())) {
-                return invalid("'" + item.key() + "' has changed since the rollout " + id
-                        + "; undo that change first, or use 'rumor revert'");
+            if (records.isWriting(item.key()) || !rollout.hasValue(item.key(), item.value())) {
+                return invalid("'" + item.key() + "' has changed since the rollout " + id + revertAdvice(rollout));
             }
             drafts.add(Draft.put(item.key(), item.base().value())
                     .with(Attributes.NONE.withFlags(item.base().attributes().flags())));
         }
         return records.prepare(drafts, by.message().isEmpty() ? by.withMessage("undo of the rollout " + id) : by);
+    }
+
+    /// Names the rollout that has written the current values, such as the first attempt of a retried job.
+    private String undoAdvice(Rollout refused) {
+        Set<String> keys = new TreeSet<>(refused.definition.requestedKeys());
+        return index.ended().stream()
+                .filter(each -> each != refused
+                        && each.isUndoable()
+                        && each.keys.stream().anyMatch(keys::contains))
+                .findFirst()
+                .map(each ->
+                        "; 'rumor rollout undo " + each.id + "' undoes the last rollout that has changed these keys")
+                .orElse("");
+    }
+
+    private String revertAdvice(Rollout refused) {
+        if (refused.definition.items().stream()
+                .allMatch(each -> refused.hasValue(each.key(), each.base().value()))) {
+            return "; all its keys already have their previous values";
+        }
+        return undoAdvice(refused) + "; 'rumor revert --to " + Instant.ofEpochMilli(refused.entry.wallMillis() - 1)
+                + "' with a key or --prefix also discards the later changes";
     }
 
     private Preparation ifRunning(String id, Function<Rollout, Preparation> request) {

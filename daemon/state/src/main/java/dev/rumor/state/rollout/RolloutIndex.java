@@ -22,9 +22,6 @@ final class RolloutIndex {
 
     static final int MAX_ENDED = 32;
 
-    /// The newest failures stay beyond that limit, so that a retry finds them after many rollouts of other keys.
-    private static final int MAX_FAILURES = 16;
-
     private final ReplicaContext context;
     private SortedMap<String, Rollout> byId = new TreeMap<>();
     private List<KeyEntry> entries = List.of();
@@ -100,22 +97,11 @@ final class RolloutIndex {
                 .toList();
     }
 
-    /// Deletes the rollouts that have ended first, and ended ones with a purged key. One record deletes a definition
+    /// Deletes the ended rollouts beyond the limits, and those with a purged key. One record deletes a definition
     /// and its end, so the rollout cannot run again.
     List<Draft> cleanup() {
         List<Rollout> ended = ended();
-        List<Rollout> failures = ended.stream()
-                .filter(each -> each.cause() == RolloutEnd.Cause.FAILED)
-                .limit(MAX_FAILURES)
-                .toList();
-        Set<String> old = new TreeSet<>();
-        long bytes = 0;
-        for (int k = 1; k < ended.size(); k++) {
-            bytes += ended.get(k).entry.cost();
-            if (k >= MAX_ENDED && !failures.contains(ended.get(k)) || bytes > RolloutDefinition.MAX_BYTES) {
-                old.add(ended.get(k).id);
-            }
-        }
+        Set<String> old = RolloutRetention.surplus(ended);
         ended.stream().filter(each -> !each.isCompleting() && isPurged(each)).forEach(each -> old.add(each.id));
         return entries.stream()
                 .filter(each -> old.contains(RolloutKeys.idOf(each.key())) || isOrphan(each))
