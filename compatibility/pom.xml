@@ -23,8 +23,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <daemon>${project.basedir}/../daemon</daemon>
-    <!-- The tests mostly wait for other processes, which need the CPU time of the optimizing compiler. -->
-    <test.options>-XX:TieredStopAtLevel=1</test.options>
     <test.forks>2</test.forks>
   </properties>
 
@@ -103,6 +101,10 @@
           </excludes>
           <!-- Fails if the module daemon was not built. -->
           <failIfNoTests>true</failIfNoTests>
+          <systemPropertyVariables>
+            <!-- Chooses other ports than the tests of the module daemon, which can run at the same time. -->
+            <test.fork.offset>5</test.fork.offset>
+          </systemPropertyVariables>
           <environmentVariables>
             <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
           </environmentVariables>

@@ -36,7 +36,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <!-- This module contains only generated code, which causes warnings. -->
-          <compilerArgs combine.self="override"/>
+          <compilerArgs combine.self="override">
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+          </compilerArgs>
           <showWarnings>false</showWarnings>
         </configuration>
       </plugin>

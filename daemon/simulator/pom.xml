@@ -54,4 +54,47 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <!-- `.ci/run` sets this in one build, and runs the simulations in another one at the same time. -->
+        <skipSimulations>${skipTests}</skipSimulations>
+        <!-- The optimizing compiler saves time if all long simulations share its code. -->
+        <test.forks>1</test.forks>
+        <simulation.options>-Xms1g -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</simulation.options>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <skipTests>${skipSimulations}</skipTests>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <argLine>${test.jvm} ${simulation.options} ${test.pages}</argLine>
+                  <excludedGroups>planted</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Each planted bug loads all classes again, so it keeps the quick compiler. -->
+                <id>planted</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>planted</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

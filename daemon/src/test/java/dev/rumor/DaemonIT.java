@@ -2,6 +2,7 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.acceptance.Program;
 import dev.rumor.node.Version;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -166,6 +167,7 @@ class DaemonIT {
                                 "--enable-native-access=ALL-UNNAMED",
                                 "--sun-misc-unsafe-memory-access=allow",
                                 "-XX:TieredStopAtLevel=1",
+                                "-Xbootclasspath/a:" + Program.bootClassPath(),
                                 "-XX:AOTCache=target/rumor.aot",
                                 "-XX:+UseCompactObjectHeaders",
                                 "-Xlog:aot=off",

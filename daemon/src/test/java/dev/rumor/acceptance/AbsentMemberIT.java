@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One of three daemons is killed. The others must continue to accept records after the records that it lacks
 /// have filled their logs.
+@Tag("slow")
 class AbsentMemberIT {
 
     private static final int RECORD_BYTES = 100_000;

@@ -11,14 +11,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the log output of an application that embeds a node.
+@Tag("slow")
 class EmbeddedLogIT {
 
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
     private static final String APPLICATION = """
         import dev.rumor.node.*;
@@ -99,7 +103,7 @@ class EmbeddedLogIT {
         Path uname = Files.writeString(directory.resolve("uname"), "#!/bin/sh\n: >has-started-uname\n");
         assertThat(uname.toFile().setExecutable(true)).isTrue();
         List<String> command = new ArrayList<>(List.of(wrapper));
-        command.addAll(List.of("env", "PATH=" + directory, JAVA, "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(List.of("env", "PATH=" + directory, JAVA, QUICK, "--enable-native-access=ALL-UNNAMED"));
         command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-cp", classPath(libraries()), "Durable.java"));
         try (Program application = Program.start(directory, "env", command.toArray(String[]::new))) {
             assertThat(application.exitCode())
@@ -119,7 +123,13 @@ class EmbeddedLogIT {
 
     private Program start(List<Path> libraries) {
         return Program.start(
-                directory, JAVA, "--enable-native-access=ALL-UNNAMED", "-cp", classPath(libraries), "Application.java");
+                directory,
+                JAVA,
+                QUICK,
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath(libraries),
+                "Application.java");
     }
 
     /// The libraries of the program, including the node.

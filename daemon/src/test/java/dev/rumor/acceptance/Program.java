@@ -195,7 +195,7 @@ public final class Program implements AutoCloseable {
 
     /// The jars that the launcher adds to the boot class path, in its order. The JVM uses a start-up cache only
     /// with the same path.
-    static String bootClassPath() {
+    public static String bootClassPath() {
         try (Stream<Path> jars = Files.list(HOME.resolve("target/lib"))) {
             return jars.filter(each -> each.getFileName().toString().matches("(picocli-|bc).*"))
                     .map(Path::toString)

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Restarts daemons after a crash and after changes to their data directories. All nodes must read each record
 /// once, so no record id is ever used twice.
+@Tag("slow")
 class RestartIT {
 
     @TempDir

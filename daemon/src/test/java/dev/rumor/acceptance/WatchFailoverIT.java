@@ -8,9 +8,11 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class WatchFailoverIT {
 
     @TempDir

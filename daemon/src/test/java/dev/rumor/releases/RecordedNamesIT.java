@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dnames.record=VERSION` also writes a new list from this checkout, or from the built checkout in
 /// `-Dnames.checkout`.
+@Tag("slow")
 class RecordedNamesIT {
 
     private static final Path LISTS = Checkout.ROOT.resolve("compatibility/names");

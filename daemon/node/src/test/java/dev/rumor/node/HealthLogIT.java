@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /// Checks the log of a node while another member is unreachable.
+@Tag("slow")
 class HealthLogIT {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("rumor.n1");

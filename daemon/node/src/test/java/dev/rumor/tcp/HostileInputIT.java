@@ -36,11 +36,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /// Invalid and malicious input at the port of a node. After each test, the node still serves a client and a
 /// peer, and its log contains no stack trace.
+@Tag("slow")
 class HostileInputIT {
 
     /// The default of the setting.

@@ -11,11 +11,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Decodes generated frames. The decoder must return a message or throw a [MalformedException]. The node must
 /// handle each message without an exception, and the memory use must be limited. The frames arrive through TLS.
+@Tag("slow")
 class GeneratedFramesIT {
 
     private static final int PEER_FRAMES = 1_500_000;

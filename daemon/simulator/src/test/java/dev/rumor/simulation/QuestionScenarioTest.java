@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [MemberQueries] beside each simulated node. The contents have the size of a question about 100 keys.
+@Tag("slow")
 class QuestionScenarioTest implements SimulationObserver {
 
     private final Map<SimulatedHost, MemberQueries> queries = new HashMap<>();

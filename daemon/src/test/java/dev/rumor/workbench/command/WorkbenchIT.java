@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests processes of `./rumor maelstrom` with all workloads.
+@Tag("slow")
 class WorkbenchIT {
 
     private static final Path RUMOR = Path.of("..", "rumor").toAbsolutePath().normalize();

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Migrates 40 MB of keys in a process with a heap of 24 MiB, where the writes of SQLite itself can stop.
+@Tag("slow")
 class KeyMigrationIT {
 
     @TempDir

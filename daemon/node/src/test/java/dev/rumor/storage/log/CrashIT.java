@@ -14,9 +14,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that acknowledged records survive power failures and disk errors.
+@Tag("slow")
 class CrashIT {
     private static final int CYCLES = 240;
 

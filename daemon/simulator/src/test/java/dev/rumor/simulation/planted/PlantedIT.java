@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// To save time, this test runs only one seed for each bug. Run `daemon/simulator/src/test/swarm --planted` to
 /// find the seeds again.
 @Tag("slow")
+@Tag("planted")
 class PlantedIT {
 
     private static final Path DAEMON = Path.of("..");

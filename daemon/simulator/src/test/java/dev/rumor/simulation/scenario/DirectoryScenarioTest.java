@@ -18,9 +18,11 @@ import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedConnection;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lost, restored, copied and damaged data directories.
+@Tag("slow")
 class DirectoryScenarioTest {
 
     private static final SimulationOptions OPTIONS = SimulationOptions.of(3, 1).withDiskHistory();

@@ -13,6 +13,7 @@ import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.entry.Draft;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One member has a full or hanging disk.
 @NullMarked
+@Tag("slow")
 class DiskFaultScenarioTest {
 
     private static SimulationOptions smallLogs(int hosts, Settings.WhenFull mode, int minMembers) {

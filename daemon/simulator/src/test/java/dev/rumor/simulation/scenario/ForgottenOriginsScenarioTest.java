@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Four hosts lose their disks in turn, and write under many more origins than the maps keep. The fifth host is away
 /// during that time, and returns with values that were deleted.
+@Tag("slow")
 class ForgottenOriginsScenarioTest {
 
     private static final int ACTIVE_HOSTS = 4;

@@ -7,12 +7,14 @@ import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A fault of the network makes no member absent that can still be reached through others.
+@Tag("slow")
 class IncompleteNetworkScenarioTest {
 
     private static void assertNobodyEverTurnsAbsent(WatchedCluster cluster) {

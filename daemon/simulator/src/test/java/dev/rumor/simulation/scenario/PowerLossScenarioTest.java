@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.simulation.SimulatedHost;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How soon all members know that a host has lost power.
+@Tag("slow")
 class PowerLossScenarioTest {
 
     /// 4 s, and a few delays of a link.

@@ -18,6 +18,7 @@ import dev.rumor.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Full logs.
+@Tag("slow")
 class RetentionScenarioTest {
 
     private static final Duration ONE_MINUTE = Duration.ofMinutes(1);

@@ -27,11 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Records and receipts take short ways around dead hosts and missing links, and enter each zone once.
+@Tag("slow")
 class RouteScenarioTest {
 
     private static final Duration HOP = Duration.ofMillis(10);

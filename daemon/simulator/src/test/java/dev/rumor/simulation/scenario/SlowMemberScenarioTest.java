@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// cluster, the first host is the root of the tree.
 @ParameterizedClass
 @ValueSource(ints = {5, 100})
+@Tag("slow")
 class SlowMemberScenarioTest {
 
     private final int hosts;
