@@ -139,7 +139,7 @@ class ComposeIT {
         awaitData(queries, query -> true);
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         assertThat(prometheus.rules())
-                .hasSize(18)
+                .hasSize(20)
                 .allSatisfy(rule -> assertThat(rule.path("health").asText()).isEqualTo("ok"));
     }
 
