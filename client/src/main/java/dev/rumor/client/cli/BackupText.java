@@ -28,12 +28,6 @@ final class BackupText {
         return text.equals("-") ? BackupContent.STREAM : parsePath(text);
     }
 
-    /// The path as one word of a shell command.
-    static String quote(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
-
     static String count(long number, String singular, String plural) {
         return Quantity.number(number) + " " + (number == 1 ? singular : plural);
     }

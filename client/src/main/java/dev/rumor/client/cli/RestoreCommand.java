@@ -12,6 +12,7 @@ import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,7 +186,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         if (!dryRun) {
             stdio.printError("start this node first: rumor daemon --name " + chosen + " --data-dir "
-                    + BackupText.quote(path) + " --cluster " + restored.cluster());
+                    + TerminalText.shellWord(path.toString()) + " --cluster " + restored.cluster());
             stdio.printError("start the others with empty directories, the same --cluster, and this node in --seeds");
         }
     }

@@ -39,6 +39,11 @@ public final class TerminalText {
         return append(new StringBuilder(text.length()), text).toString();
     }
 
+    /// The text as one argument of a shell command.
+    public static String shellWord(String text) {
+        return text.matches("[\\w.,:/=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
     private static StringBuilder append(StringBuilder text, CharSequence more) {
         for (int k = 0; k < more.length(); k++) {
             char each = more.charAt(k);

@@ -1,5 +1,6 @@
 package dev.rumor.services;
 
+import dev.rumor.client.text.TerminalText;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +63,7 @@ final class ScriptProcess {
     }
 
     private static String quote(List<String> args) {
-        return args.stream().map(each -> "'" + each.replace("'", "'\\''") + "'").collect(Collectors.joining(" "));
+        return args.stream().map(TerminalText::shellWord).collect(Collectors.joining(" "));
     }
 
     /// Returns the exit code, or nothing after the timeout. It polls, because a read cannot be interrupted and a

@@ -83,13 +83,9 @@ public final class MigrationReport {
     /// The words of the command for a POSIX shell. With `=`, no value can look like an option.
     private List<String> command() {
         Stream<String> options = settings.entrySet().stream()
-                .map(each ->
-                        "--" + each.getKey() + (setting(each.getKey()).isFlag() ? "" : "=" + quote(each.getValue())));
+                .map(each -> "--" + each.getKey()
+                        + (setting(each.getKey()).isFlag() ? "" : "=" + TerminalText.shellWord(each.getValue())));
         return Stream.concat(Stream.of("rumor daemon"), options).toList();
-    }
-
-    private static String quote(String value) {
-        return value.matches("[\\w.,:/=-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
     public String text() {
