@@ -47,11 +47,13 @@ class InvalidFilesTest {
         try (DaemonNode daemon = DaemonNode.start(ProgramSettings.config(settings), metrics)) {
             Rumor node = daemon.rumor().ready().join();
             write("data/checks.key", "0".repeat(64));
+            write("data/restore-mark", "0 0\n");
             for (String name : List.of(
                     "secret",
                     "access",
                     "services/a.json",
                     "data/node",
+                    "data/restore-mark",
                     "data/identity.key",
                     "data/https.key",
                     "data/checks.key")) {

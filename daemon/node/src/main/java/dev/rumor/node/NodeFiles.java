@@ -4,7 +4,9 @@ import dev.rumor.api.FileProblem;
 import dev.rumor.security.SecurityFiles;
 import dev.rumor.services.CheckCipher;
 import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.RestoreMark;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,10 @@ public final class NodeFiles {
                 problems.add(FileProblem.of("the data directory " + directory, unusable));
             }
             problems.addAll(CheckCipher.checkFile(directory));
+            Path mark = directory.resolve(RestoreMark.FILE);
+            if (Files.exists(mark)) {
+                problems.addAll(FileProblem.find("the file " + mark, () -> RestoreMark.read(directory)));
+            }
         }
         if (config.isSecured()) {
             problems.addAll(SecurityFiles.check(named.security(List.of())));
