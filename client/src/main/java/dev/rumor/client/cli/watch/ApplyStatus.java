@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -24,12 +25,17 @@ final class ApplyStatus {
     }
 
     /// The last problem lasts until the end of the attempt.
-    synchronized void started() {
+    ///
+    /// @param timeout of the command, or zero. The operator expects this time, unless it makes the files outdated
+    synchronized void started(Duration timeout, BooleanSupplier delaysChange) {
         long start = nanos.getAsLong();
-        Duration limit = ChangeCommand.FIRST_WARNING;
-        current = () -> nanos.getAsLong() - start > limit.toNanos()
-                ? "a change has been running for more than " + Quantity.format(limit)
-                : lastProblem;
+        Duration usual = ChangeCommand.FIRST_WARNING;
+        current = () -> {
+            Duration limit = timeout.compareTo(usual) > 0 && !delaysChange.getAsBoolean() ? timeout : usual;
+            return Duration.ofNanos(nanos.getAsLong() - start).compareTo(limit) > 0
+                    ? "a change has been running for more than " + Quantity.format(limit)
+                    : lastProblem;
+        };
     }
 
     /// @param problem is not called during a later attempt, so it can look at the files

@@ -95,7 +95,7 @@ final class ChangeApplier {
                 pause = Optional.empty();
             }
             last = next;
-            status.started();
+            status.started(command.map(ChangeCommand::timeout).orElse(Duration.ZERO), reader::hasNewer);
             String result = change(next);
             InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
                     ? fallBack(next.instances(), reader)

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,12 +80,25 @@ class WatchProblemsTest extends WatchScenario {
     void aRunningChangeIsAProblemIfItIsSlowOrFollowsAFailure() {
         AtomicLong nanos = new AtomicLong();
         ApplyStatus slow = new ApplyStatus(nanos::get);
-        slow.started();
+        slow.started(Duration.ZERO, () -> false);
         assertThat(slow.problem()).isEmpty();
         nanos.addAndGet(ChangeCommand.FIRST_WARNING.toNanos() + 1);
         assertThat(slow.problem()).contains("has been running");
         slow.finished(() -> "failed");
-        slow.started();
+        slow.started(Duration.ZERO, () -> false);
         assertThat(slow.problem()).isEqualTo("failed");
+    }
+
+    @Test
+    void aCommandMayUseItsTimeoutUntilALaterChangeWaits() {
+        AtomicLong nanos = new AtomicLong();
+        AtomicBoolean waits = new AtomicBoolean();
+        ApplyStatus slow = new ApplyStatus(nanos::get);
+        slow.started(Duration.ofHours(1), waits::get);
+        nanos.addAndGet(Duration.ofMinutes(59).toNanos());
+        assertThat(slow.problem()).isEmpty();
+
+        waits.set(true);
+        assertThat(slow.problem()).contains("has been running");
     }
 }
