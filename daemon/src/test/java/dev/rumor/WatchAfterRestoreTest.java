@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.cli.common.Stdio;
@@ -38,13 +39,15 @@ class WatchAfterRestoreTest {
             Rumor unrelated = nodes.start("n1", Map.of("cluster", "staging"));
 
             List<Address> all = List.of(old.address(), restored.address(), unrelated.address());
-            try (KeyWatch watch = KeyWatch.open("", "", all, Duration.ofMinutes(2), null)) {
+            ConnectOptions options = ConnectOptions.of(Duration.ofMinutes(2));
+            try (KeyWatch watch = KeyWatch.openGate("", "reload", all, options, null)) {
                 assertThat(events(watch)).containsExactly("later", "saved");
                 old.close();
                 assertThat(events(watch)).containsExactly("reset", "saved");
                 restored.close();
                 assertThatThrownBy(() -> events(watch))
                         .hasMessage("the cursor belongs to the cluster 'second', not to 'staging'");
+                assertThat(unrelated.host().failingWatchers()).isOne();
             }
         }
     }

@@ -8,6 +8,14 @@ public interface WatcherState {
     /// @param problem why the watcher has not applied the current values; empty if it has
     void report(String problem);
 
+    /// The node has accepted the watch. This ends the finding of [#interrupted] for its name.
+    void accepted();
+
+    /// The node is about to end the watch. The finding outlasts [#close] for a limited time.
+    ///
+    /// @param reconnects whether the watcher can continue by itself, possibly at another node
+    void interrupted(String reason, boolean reconnects);
+
     /// The watch has ended.
     void close();
 }

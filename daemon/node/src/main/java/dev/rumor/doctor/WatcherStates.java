@@ -6,10 +6,12 @@ import dev.rumor.wire.MalformedException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// The last report of each watcher that is connected to this node. The limit for clients also limits their number. Any
 /// thread can use this class.
@@ -17,6 +19,16 @@ public final class WatcherStates {
     static final String KIND = "watcher";
     static final Duration MAX_SILENCE = Duration.ofMinutes(1);
     private static final int MAX_CHARACTERS = 200;
+    private static final int MAX_INTERRUPTED = 256;
+    static final Duration RECONNECT_TIME = Duration.ofSeconds(10);
+
+    /// Long enough for the alert. It is limited because the operator may have retired the watcher.
+    static final Duration ENDED_TIME = Duration.ofMinutes(15);
+
+    private record Interruption(Finding finding, long endNanos) {}
+
+    /// By the name of the watcher.
+    private final Map<String, Interruption> interruptions = new ConcurrentHashMap<>();
 
     private final Set<Reporter> open = ConcurrentHashMap.newKeySet();
     private final String member;
@@ -35,10 +47,16 @@ public final class WatcherStates {
     }
 
     List<Finding> findings() {
-        return open.stream()
-                .flatMap(each -> each.finding().stream())
+        removeExpired();
+        return Stream.concat(
+                        open.stream().flatMap(each -> each.finding().stream()),
+                        interruptions.values().stream().map(Interruption::finding))
                 .sorted(Comparator.comparing(Finding::message))
                 .toList();
+    }
+
+    private void removeExpired() {
+        interruptions.values().removeIf(each -> nanos.getAsLong() - each.endNanos() >= 0);
     }
 
     private final class Reporter implements WatcherState {
@@ -71,6 +89,25 @@ public final class WatcherStates {
         public void report(String text) {
             problem = MalformedException.printable(text, MAX_CHARACTERS);
             reportNanos = nanos.getAsLong();
+        }
+
+        @Override
+        public void accepted() {
+            interruptions.remove(name);
+        }
+
+        @Override
+        public void interrupted(String reason, boolean reconnects) {
+            removeExpired();
+            if (interruptions.size() < MAX_INTERRUPTED) {
+                String remedy = reconnects
+                        ? "wait until it has reconnected"
+                        : "remove the cause, and start it again; otherwise, this finding ends after "
+                                + ENDED_TIME.toMinutes() + " minutes";
+                long end = nanos.getAsLong() + (reconnects ? RECONNECT_TIME : ENDED_TIME).toNanos();
+                String text = "the node has ended its watch: " + MalformedException.printable(reason, MAX_CHARACTERS);
+                interruptions.put(name, new Interruption(finding(text, remedy), end));
+            }
         }
 
         @Override

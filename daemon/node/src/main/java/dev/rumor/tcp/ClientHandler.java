@@ -175,7 +175,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     void updateRights() {
         Optional<Rights> current = transport.rights(channel);
         current.ifPresent(found -> rights = found);
-        if ((current.isEmpty() || stream != null && !stream.isPermitted()) && beginClosing()) {
+        if (current.isPresent() && (stream == null || stream.isPermitted())) {
+            return;
+        }
+        boolean reconnects = current.isPresent()
+                && reads.peek() instanceof Request.Watch watch
+                && rights.watchDenial(watch.prefix()).isEmpty();
+        rollouts.interrupted("its credentials or rights have changed", reconnects);
+        if (beginClosing()) {
             transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' have changed");
         }
     }
@@ -475,7 +482,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             await(
                     services.next(list),
                     batch -> sendBatch(new Reply.Catalog(list.id(), batch), batch.isLast()),
-                    failure -> sendBatch(failed(list.id(), failure), true));
+                    failure -> failRead(list.id(), failure));
         } else if (reads.peek() instanceof Request.Backup(long id)) {
             backup = backup == null ? session.backup() : backup;
             await(
@@ -528,7 +535,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     requestBatch = () -> next.accept(wrapped);
                     requestBatch.run();
                 },
-                failure -> sendBatch(failed(id, failure), true));
+                failure -> failRead(id, failure));
+    }
+
+    private void failRead(long id, NodeException failure) {
+        if (failure.code() == ErrorCode.DENIED || failure.code() == ErrorCode.INVALID) {
+            rollouts.interrupted(failure.getMessage(), false);
+        }
+        sendBatch(failed(id, failure), true);
     }
 
     private void startHeartbeat(long id) {
@@ -583,6 +597,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         waitsForBatch = false;
         if (isLast) {
             endRead();
+        } else {
+            rollouts.batchSent();
         }
         connection.markActive();
         reply(batch, frame);

@@ -34,6 +34,11 @@ final class RolloutHandler {
     /// Whether the client reports its state. Otherwise, the results of its gate are its state.
     private boolean reportsState;
 
+    /// Whether the watcher has sent a cursor. A refused first start, as after a typing error, causes no finding.
+    private boolean resumes;
+
+    private boolean isAccepted;
+
     RolloutHandler(Session session) {
         this.session = session;
     }
@@ -79,6 +84,7 @@ final class RolloutHandler {
             gate = Optional.of(opened.resultNow());
             state = state.or(() -> session.openWatcherState(watch.prefix() + "* (" + watch.gate() + ")", false));
         }
+        resumes = !watch.after().isEmpty();
         Session reading = watch.acceptsSuffixes() ? reader.withCursorSuffixes() : reader;
         return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
     }
@@ -110,7 +116,24 @@ final class RolloutHandler {
                 .ifPresentOrElse(reason -> open.failed(cursor, reason, report.output()), () -> open.succeeded(cursor)));
     }
 
+    /// Call this for each batch of a read.
+    void batchSent() {
+        if (!isAccepted) {
+            isAccepted = true;
+            state.ifPresent(WatcherState::accepted);
+        }
+    }
+
+    /// See [WatcherState#interrupted].
+    void interrupted(String reason, boolean reconnects) {
+        if (isAccepted || resumes) {
+            state.ifPresent(open -> open.interrupted(reason, reconnects));
+        }
+    }
+
     void endRead() {
+        isAccepted = false;
+        resumes = false;
         state.ifPresent(WatcherState::close);
         state = Optional.empty();
         reportsState = false;

@@ -24,6 +24,17 @@ class WatcherStatesTest {
     }
 
     @Test
+    void theFindingOfAWatcherThatDoesNotReturnEnds() {
+        watchers.open("moved", false).interrupted("rights", true);
+        watchers.open("retired", false).interrupted("rights", false);
+        assertThat(watchers.findings()).hasSize(2);
+        nanos.set(WatcherStates.RECONNECT_TIME.toNanos());
+        assertThat(watchers.findings()).singleElement().asString().contains("retired");
+        nanos.set(WatcherStates.ENDED_TIME.toNanos());
+        assertThat(watchers.findings()).isEmpty();
+    }
+
+    @Test
     void manyFindingsAreCountedAndAnOlderMemberGetsNoDetails() {
         for (int k = 0; k < 40; k++) {
             watchers.open("private/" + k, true).report("failed");

@@ -1,6 +1,7 @@
 package dev.rumor.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
@@ -12,6 +13,7 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.protocol.KeyBatch;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,6 +131,31 @@ class WatcherRightsTest extends SecuredNodes {
         service.close();
         problem.set("");
         files.reportNow();
+        awaitMessages(node::doctor);
+    }
+
+    @Test
+    void aWatcherThatHasLostItsRightsIsReportedUntilItReturns() throws IOException {
+        ConnectOptions options = new ConnectOptions(TIMEOUT, Credentials.token(file("web.token")));
+        List<Address> address = List.of(node.address());
+        Consumer<String> keys = prefix -> closeLater(closeLater(new WatchReporter(prefix, () -> ""))
+                .openKeys(prefix, "", false, address, options, ClientIdentity.UNNAMED, null));
+        Runnable service = () ->
+                closeLater(closeLater(new WatchReporter("db", () -> "")).openService("db", address, options, null));
+        keys.accept("app/");
+        service.run();
+
+        allow("get other/");
+        await().until(() -> node.host().failingWatchers() == 2);
+        assertThatThrownBy(() -> keys.accept("app/")).isInstanceOf(RumorException.class);
+        assertThatThrownBy(() -> keys.accept("typo/")).isInstanceOf(RumorException.class);
+        allow("get app/ discover db");
+        service.run();
+        awaitMessages(
+                node::doctor,
+                "the watcher of app/: the node has ended its watch: its credentials or rights have changed");
+
+        keys.accept("app/");
         awaitMessages(node::doctor);
     }
 
