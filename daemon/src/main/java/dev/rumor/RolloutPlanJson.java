@@ -14,6 +14,7 @@ import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.JsonFields;
+import dev.rumor.http.api.PlanReader;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ final class RolloutPlanJson {
     }
 
     /// @throws IllegalArgumentException with a sentence for the user
-    static DeployPlan deployment(byte[] body) {
+    static PlanReader.Deployment deployment(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
         // The flags come first, because a change refuses the fields that were not read.
         Map<String, KeyAttributes> flags = new HashMap<>();
@@ -58,13 +59,14 @@ final class RolloutPlanJson {
                 .attributes(flags)
                 .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
                 .allowUntested(json.flag("allow_untested"))
-                .skipSyntaxCheck(json.texts("skip_syntax_check"))
                 .approveAfter(json.integers("approve_after"));
+        List<String> uncheckedSyntax = json.texts("skip_syntax_check");
         json.refuseOthers(
                 "the fields are changes, stages, soak, tolerate, services, message, prune, deadline,"
                         + " skip_syntax_check, allow_untested and approve_after",
                 "prune");
-        return json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan;
+        return new PlanReader.Deployment(
+                json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan, uncheckedSyntax);
     }
 
     private static DeployPlan.Prune prune(JsonFields json) {

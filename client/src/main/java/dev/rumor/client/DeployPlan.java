@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 /// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
 /// @param allowsUntested whether a key that has users may change without a test
 /// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
-/// @param uncheckedSyntax see [#skipSyntaxCheck]
 @NullMarked
 public record DeployPlan(
         RolloutPlan rollout,
@@ -30,8 +29,7 @@ public record DeployPlan(
         Optional<Prune> prune,
         Duration deadline,
         boolean allowsUntested,
-        List<Integer> approvals,
-        List<String> uncheckedSyntax) {
+        List<Integer> approvals) {
 
     /// Deletes the keys with a prefix that the plan lacks, except those with a lifetime.
     ///
@@ -52,19 +50,6 @@ public record DeployPlan(
         Arguments.required(prune, "prune");
         Arguments.required(deadline, "deadline");
         approvals = List.copyOf(Arguments.allRequired(approvals, "approvals"));
-        uncheckedSyntax = List.copyOf(Arguments.allRequired(uncheckedSyntax, "uncheckedSyntax"));
-    }
-
-    /// A plan that checks the syntax of all changed values.
-    public DeployPlan(
-            RolloutPlan rollout,
-            Map<String, KeyAttributes> attributes,
-            List<String> services,
-            Optional<Prune> prune,
-            Duration deadline,
-            boolean allowsUntested,
-            List<Integer> approvals) {
-        this(rollout, attributes, services, prune, deadline, allowsUntested, approvals, List.of());
     }
 
     /// A plan with the defaults of [RolloutPlan#of], which prunes nothing.
@@ -115,16 +100,15 @@ public record DeployPlan(
     }
 
     private DeployPlan with(RolloutPlan changed) {
-        return new DeployPlan(
-                changed, attributes, services, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(changed, attributes, services, prune, deadline, allowsUntested, approvals);
     }
 
     public DeployPlan attributes(Map<String, KeyAttributes> byKey) {
-        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals);
     }
 
     public DeployPlan services(List<String> names) {
-        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals);
     }
 
     /// See [Prune].
@@ -137,29 +121,19 @@ public record DeployPlan(
     }
 
     public DeployPlan prune(Prune rule) {
-        return new DeployPlan(
-                rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals);
     }
 
     public DeployPlan deadline(Duration afterStart) {
-        return new DeployPlan(
-                rollout, attributes, services, prune, afterStart, allowsUntested, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, attributes, services, prune, afterStart, allowsUntested, approvals);
     }
 
     public DeployPlan allowUntested(boolean isAllowed) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals, uncheckedSyntax);
+        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals);
     }
 
     /// @param stageNumbers the first stage has the number 1
     public DeployPlan approveAfter(List<Integer> stageNumbers) {
-        return new DeployPlan(
-                rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers, uncheckedSyntax);
-    }
-
-    /// The values of these keys need not have the format of their extension, such as `.json`. Rules still apply.
-    ///
-    /// @param patterns at most 256, see [SchemaRule#pattern]
-    public DeployPlan skipSyntaxCheck(List<String> patterns) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, approvals, patterns);
+        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers);
     }
 }

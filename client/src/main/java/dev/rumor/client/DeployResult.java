@@ -10,26 +10,11 @@ import org.jspecify.annotations.NullMarked;
 ///     the node would choose, and no node knows its id
 /// @param previous the stable values that the deployment replaces or deletes; a new key has none
 /// @param unchanged the number of keys of the plan that already have the wanted value
-/// @param warnings sentences for the operator about readers that the deployment does not wait for
 @NullMarked
-public record DeployResult(
-        Optional<RolloutReport> rollout,
-        List<KeyValue> previous,
-        int unchanged,
-        boolean isDryRun,
-        List<String> warnings) {
+public record DeployResult(Optional<RolloutReport> rollout, List<KeyValue> previous, int unchanged, boolean isDryRun) {
 
     public DeployResult {
         previous = List.copyOf(previous);
-        warnings = List.copyOf(warnings);
-    }
-
-    public DeployResult(Optional<RolloutReport> rollout, List<KeyValue> previous, int unchanged, boolean isDryRun) {
-        this(rollout, previous, unchanged, isDryRun, List.of());
-    }
-
-    public DeployResult withWarnings(List<String> newWarnings) {
-        return new DeployResult(rollout, previous, unchanged, isDryRun, newWarnings);
     }
 
     /// The values that differ, and the deletions of pruned keys.

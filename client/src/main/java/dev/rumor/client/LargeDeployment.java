@@ -9,17 +9,22 @@ import org.jspecify.annotations.NullMarked;
 
 /// Deploys a plan that may not fit into one request. The client then leaves out the unchanged values itself.
 @NullMarked
-record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan plan) {
+record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan plan, List<String> uncheckedSyntax) {
 
     /// Leaves room in a request for the longest keys.
     private static final int MAX_VALUE_BYTES = RumorClient.MAX_PAYLOAD_BYTES / 2;
 
-    DeployResult deploy(boolean isDryRun) {
+    LargeDeployment {
+        Arguments.required(plan, "plan");
+        uncheckedSyntax = List.copyOf(Arguments.allRequired(uncheckedSyntax, "uncheckedSyntax"));
+    }
+
+    DeployReport deploy(boolean isDryRun) {
         long bytes = plan.changes().stream()
                 .mapToLong(each -> each.value() == null ? 0 : each.value().length)
                 .sum();
         if (plan.changes().size() <= RumorClient.MAX_RECORDS && bytes <= MAX_VALUE_BYTES) {
-            return rollouts.deploy(plan, isDryRun);
+            return rollouts.deploy(plan, uncheckedSyntax, isDryRun);
         }
         Set<String> unchanged = findUnchanged();
         List<KeyChange> rest = plan.changes().stream()
@@ -31,16 +36,14 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
                     "the deployment changes " + rest.size() + " keys, the limit is " + RumorClient.MAX_RECORDS
                             + "; deploy longer prefixes one at a time");
         }
-        DeployResult result = rollouts.deploy(keeping(unchanged).changes(rest), isDryRun);
+        DeployReport report = rollouts.deploy(keeping(unchanged).changes(rest), uncheckedSyntax, isDryRun);
+        DeployResult result = report.result();
         if (!isDryRun && !unchanged.isEmpty() && !findUnchanged().containsAll(unchanged)) {
             throw withdraw(result);
         }
-        return new DeployResult(
-                result.rollout(),
-                result.previous(),
-                result.unchanged() + unchanged.size(),
-                isDryRun,
-                result.warnings());
+        return new DeployReport(
+                new DeployResult(result.rollout(), result.previous(), result.unchanged() + unchanged.size(), isDryRun),
+                report.warnings());
     }
 
     /// The node cannot notice a change of the keys that this client has left out.

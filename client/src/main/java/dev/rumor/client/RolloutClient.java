@@ -38,12 +38,12 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         return report(RolloutCall.of(Action.START, given), List.of());
     }
 
-    DeployResult deploy(DeployPlan plan, boolean isDryRun) {
-        RolloutCall call = RolloutCall.of(isDryRun ? Action.DRY_RUN : Action.DEPLOY, plan);
+    DeployReport deploy(DeployPlan plan, List<String> uncheckedSyntax, boolean isDryRun) {
+        RolloutCall call = RolloutCall.of(isDryRun ? Action.DRY_RUN : Action.DEPLOY, plan, uncheckedSyntax);
         try {
             return send(call, reply -> DeployMapper.result(reply, isDryRun));
         } catch (RumorException e) {
-            if (hasCheckedSkippedSyntax(e, plan)) {
+            if (hasCheckedSkippedSyntax(e, uncheckedSyntax)) {
                 throw RumorException.of(
                         ErrorCode.NEEDS_UPGRADE,
                         address + " runs a release of Rumor without --skip-syntax-check; upgrade it to 0.5");
@@ -53,23 +53,25 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
     }
 
     /// Release 0.4 ignores the patterns. This can only cause a refusal, which lacks the advice of later releases.
-    private static boolean hasCheckedSkippedSyntax(RumorException failure, DeployPlan plan) {
+    private static boolean hasCheckedSkippedSyntax(RumorException failure, List<String> uncheckedSyntax) {
         String message = String.valueOf(failure.getMessage());
         return ValueRefusal.parse(message)
                 .filter(refusal -> refusal.isOfSyntax() && !message.endsWith(ValueRefusal.SYNTAX_ADVICE))
-                .filter(refusal -> plan.uncheckedSyntax().stream()
-                        .map(KeyPattern::parse)
-                        .anyMatch(each -> each.matches(refusal.key())))
+                .filter(refusal ->
+                        uncheckedSyntax.stream().map(KeyPattern::parse).anyMatch(each -> each.matches(refusal.key())))
                 .isPresent();
     }
 
     RolloutReport resume(String id, int tolerated) {
-        return report(new RolloutCall(Action.RESUME, id, Optional.empty(), OptionalInt.of(tolerated), ""), List.of());
+        return report(
+                new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""),
+                List.of());
     }
 
     RolloutReport undo(String id, String message) {
         Arguments.required(message, "message");
-        return report(new RolloutCall(Action.UNDO, id, Optional.empty(), OptionalInt.empty(), message), List.of());
+        return report(
+                new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message), List.of());
     }
 
     RolloutReport call(Action action, String id) {

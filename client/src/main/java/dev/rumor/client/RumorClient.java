@@ -719,13 +719,26 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.4
     public DeployResult deploy(DeployPlan plan) {
-        return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(false);
+        return deploy(plan, List.of()).result();
+    }
+
+    /// Like [#deploy(DeployPlan)], and also returns the warnings.
+    ///
+    /// @param uncheckedSyntax at most 256 [patterns][SchemaRule#pattern] of keys whose values need not have
+    ///     the format of their extension, such as `.json`. Rules still apply
+    public DeployReport deploy(DeployPlan plan, List<String> uncheckedSyntax) {
+        return new LargeDeployment(this, rolloutClient(), plan, uncheckedSyntax).deploy(false);
     }
 
     /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing. It needs only the
     /// right `get`.
     public DeployResult planDeployment(DeployPlan plan) {
-        return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(true);
+        return planDeployment(plan, List.of()).result();
+    }
+
+    /// The dry run of [#deploy(DeployPlan, List)].
+    public DeployReport planDeployment(DeployPlan plan, List<String> uncheckedSyntax) {
+        return new LargeDeployment(this, rolloutClient(), plan, uncheckedSyntax).deploy(true);
     }
 
     /// Continues a deployment that waits for an approval.

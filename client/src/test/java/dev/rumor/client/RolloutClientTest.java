@@ -17,9 +17,8 @@ class RolloutClientTest {
         });
         DeployPlan plan = DeployPlan.of(List.of());
 
-        assertThatThrownBy(() -> client.deploy(plan.skipSyntaxCheck(List.of("*.json")), false))
+        assertThatThrownBy(() -> client.deploy(plan, List.of("*.json"), false))
                 .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
-        assertThatThrownBy(() -> client.deploy(plan.skipSyntaxCheck(List.of("*.toml")), false))
-                .hasMessage(REFUSAL_OF_0_4);
+        assertThatThrownBy(() -> client.deploy(plan, List.of("*.toml"), false)).hasMessage(REFUSAL_OF_0_4);
     }
 }

@@ -11,10 +11,15 @@ import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
+import java.lang.reflect.Modifier;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javassist.CtBehavior;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +58,37 @@ class JavaApiIT {
         assertThat(broken)
                 .withFailMessage(() -> "incompatible with " + release + ":\n" + describe(broken))
                 .isEmpty();
+    }
+
+    /// A record pattern names all components, so a new one breaks it even if the old constructor remains.
+    @ParameterizedTest
+    @MethodSource("dev.rumor.releases.Release#earlier")
+    void publicRecordsHaveTheComponentsOf(Release release) throws Exception {
+        Map<String, List<String>> released = recordComponents(release);
+
+        assertThat(released).containsKey("dev.rumor.client.ReadEvent$Gap");
+        assertThat(recordComponents(Release.CURRENT)).containsAllEntriesOf(released);
+    }
+
+    private static Map<String, List<String>> recordComponents(Release release) throws Exception {
+        Map<String, List<String>> records = new TreeMap<>();
+        try (URLClassLoader loader = release.newClassLoader()) {
+            for (JApiClass each : compare(release, release)) {
+                Class<?> type = loader.loadClass(each.getFullyQualifiedName());
+                if (type.isRecord() && isAccessible(type)) {
+                    records.put(
+                            type.getName(),
+                            Stream.of(type.getRecordComponents())
+                                    .map(part -> part.getGenericType().getTypeName() + " " + part.getName())
+                                    .toList());
+                }
+            }
+        }
+        return records;
+    }
+
+    private static boolean isAccessible(Class<?> type) {
+        return type == null || Modifier.isPublic(type.getModifiers()) && isAccessible(type.getEnclosingClass());
     }
 
     private static List<JApiClass> compare(Release older, Release newer) {

@@ -78,6 +78,10 @@ final class OutputNames {
                 useSchemas();
                 useDeployments();
             }
+            // Release 0.5 can forget readers.
+            if (n1.get("/openapi.yaml").body().contains("operationId: forgetReader")) {
+                forgetReaders();
+            }
             useStatus();
             removeMembers();
         }
@@ -269,6 +273,13 @@ final class OutputNames {
         }
         // The metrics of checks need a service.
         command(n1, "service add", "web", "--port=80", "--check-ttl=1h");
+    }
+
+    private void forgetReaders() {
+        n1.get("/v1/keys/KEY", "User-Agent", "once");
+        command(n1, "usage --forget=once", "KEY", "--host=n1");
+        request("DELETE /v1/usage/KEY", "?client=once&host=n1");
+        request("DELETE /v1/usage", "?prefix=KEY&client=once&host=n1");
     }
 
     private int soakingMembers(String rollout) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.protocol;
 
 import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -29,13 +30,13 @@ public final class DeployMapper {
 
     private DeployMapper() {}
 
-    static DeploySpec toProtobuf(DeployPlan plan) {
+    static DeploySpec toProtobuf(DeployPlan plan, List<String> uncheckedSyntax) {
         DeploySpec.Builder spec = DeploySpec.newBuilder()
                 .addAllServices(plan.services())
                 .setDeadlineMs(TimeUnit.MILLISECONDS.convert(plan.deadline()))
                 .setAllowUntested(plan.allowsUntested())
                 .addAllApproveAfter(plan.approvals())
-                .addAllSkipSyntaxCheck(plan.uncheckedSyntax());
+                .addAllSkipSyntaxCheck(uncheckedSyntax);
         plan.prune()
                 .ifPresent(prune -> spec.setPrune(prune.prefix())
                         .setForcePrune(prune.isForced())
@@ -58,26 +59,26 @@ public final class DeployMapper {
                 spec.hasPrune() ? Optional.of(prune) : Optional.empty(),
                 Duration.ofMillis(spec.getDeadlineMs()),
                 spec.getAllowUntested(),
-                spec.getApproveAfterList(),
-                spec.getSkipSyntaxCheckList());
+                spec.getApproveAfterList());
     }
 
-    public static RolloutReply toProtobuf(DeployResult result) {
+    public static RolloutReply toProtobuf(DeployReport deployed) {
+        DeployResult result = deployed.result();
         RolloutReply.Builder reply = RolloutReply.newBuilder().setUnchanged(result.unchanged());
         result.rollout().ifPresent(report -> reply.setStatus(toProtobuf(report, true)));
         result.previous().forEach(value -> reply.addPrevious(ProtobufMapper.toProtobuf(value)));
-        return reply.addAllWarnings(result.warnings()).build();
+        return reply.addAllWarnings(deployed.warnings()).build();
     }
 
-    public static DeployResult result(RolloutReply reply, boolean isDryRun) {
-        return new DeployResult(
+    public static DeployReport result(RolloutReply reply, boolean isDryRun) {
+        DeployResult result = new DeployResult(
                 reply.hasStatus() ? Optional.of(report(reply.getStatus(), List.of())) : Optional.empty(),
                 reply.getPreviousList().stream()
                         .map(ProtobufMapper::fromProtobuf)
                         .toList(),
                 reply.getUnchanged(),
-                isDryRun,
-                reply.getWarningsList());
+                isDryRun);
+        return new DeployReport(result, reply.getWarningsList());
     }
 
     public static RolloutInfo toProtobuf(RolloutReport report, boolean hasChanges) {

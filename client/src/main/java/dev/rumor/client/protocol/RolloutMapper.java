@@ -37,7 +37,7 @@ public final class RolloutMapper {
                 .setMessage(call.message());
         call.plan().ifPresent(plan -> request.setPlan(toProtobuf(plan.rollout(), plan.attributes())));
         call.plan()
-                .map(DeployMapper::toProtobuf)
+                .map(plan -> DeployMapper.toProtobuf(plan, call.uncheckedSyntax()))
                 .filter(spec -> spec.getSerializedSize() > 0)
                 .ifPresent(request::setDeployment);
         call.tolerated().ifPresent(request::setTolerated);
@@ -55,7 +55,9 @@ public final class RolloutMapper {
             throw new IllegalArgumentException("a rollout cannot set flags");
         }
         OptionalInt tolerated = request.hasTolerated() ? OptionalInt.of(request.getTolerated()) : OptionalInt.empty();
-        return new RolloutCall(action, request.getRollout(), plan, tolerated, request.getMessage());
+        List<String> uncheckedSyntax =
+                action.hasPlan() ? List.copyOf(request.getDeployment().getSkipSyntaxCheckList()) : List.of();
+        return new RolloutCall(action, request.getRollout(), plan, uncheckedSyntax, tolerated, request.getMessage());
     }
 
     private static RolloutSpec toProtobuf(RolloutPlan plan, Map<String, KeyAttributes> attributes) {

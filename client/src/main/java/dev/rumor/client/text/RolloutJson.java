@@ -1,5 +1,6 @@
 package dev.rumor.client.text;
 
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -93,7 +94,8 @@ public final class RolloutJson {
     }
 
     /// Has no `rollout` if no value differs.
-    public static JsonObject result(DeployResult result) {
+    public static JsonObject result(DeployReport deployed) {
+        DeployResult result = deployed.result();
         JsonObject json = new JsonObject()
                 .put("dry_run", result.isDryRun())
                 .put("changed", result.changes().size())
@@ -101,7 +103,7 @@ public final class RolloutJson {
                 .put(
                         "previous",
                         result.previous().stream().map(JsonFormat::value).toList());
-        json.put("warnings", result.warnings());
+        json.put("warnings", deployed.warnings());
         result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
         return json;
     }

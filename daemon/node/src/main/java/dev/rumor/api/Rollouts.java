@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -27,10 +28,18 @@ public interface Rollouts {
 
     /// Starts a rollout of the values that differ. It needs the cluster version 0.4. A plan that is less careful than
     /// the default needs the right `set`.
-    CompletableFuture<DeployResult> deploy(DeployPlan plan, String user);
+    CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax, String user);
+
+    default CompletableFuture<DeployResult> deploy(DeployPlan plan, String user) {
+        return deploy(plan, List.of(), user).thenApply(DeployReport::result);
+    }
 
     /// The dry run of [#deploy]: it has the same checks, but needs only the right `get`, and writes nothing.
-    CompletableFuture<DeployResult> plan(DeployPlan plan, String user);
+    CompletableFuture<DeployReport> plan(DeployPlan plan, List<String> uncheckedSyntax, String user);
+
+    default CompletableFuture<DeployResult> plan(DeployPlan plan, String user) {
+        return plan(plan, List.of(), user).thenApply(DeployReport::result);
+    }
 
     /// Continues a deployment that waits for an approval.
     CompletableFuture<RolloutReport> approve(String id, String user);

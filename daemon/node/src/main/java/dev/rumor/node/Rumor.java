@@ -13,6 +13,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
@@ -440,9 +441,24 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.rollouts().deploy(requireNonNull(plan, "plan"), note("").user()));
     }
 
+    /// Like [#deploy(DeployPlan)], and also returns the warnings.
+    ///
+    /// @param uncheckedSyntax at most 256 [patterns][SchemaRule#pattern] of keys whose values need not have
+    ///     the format of their extension, such as `.json`. Rules still apply
+    public CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax) {
+        List<String> patterns = List.copyOf(requireNonNull(uncheckedSyntax, "uncheckedSyntax"));
+        return forApplication(session.rollouts().deploy(requireNonNull(plan, "plan"), patterns, note("").user()));
+    }
+
     /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
     public CompletableFuture<DeployResult> planDeployment(DeployPlan plan) {
         return forApplication(session.rollouts().plan(requireNonNull(plan, "plan"), note("").user()));
+    }
+
+    /// The dry run of [#deploy(DeployPlan, List)].
+    public CompletableFuture<DeployReport> planDeployment(DeployPlan plan, List<String> uncheckedSyntax) {
+        List<String> patterns = List.copyOf(requireNonNull(uncheckedSyntax, "uncheckedSyntax"));
+        return forApplication(session.rollouts().plan(requireNonNull(plan, "plan"), patterns, note("").user()));
     }
 
     /// Continues a deployment that waits for an approval.

@@ -5,7 +5,7 @@ import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployResult;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
@@ -32,18 +32,18 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<RolloutReport> start(RolloutPlan plan, List<String> services, String user) {
-        return session.start(
-                answer -> new RolloutStart(this, DeployPlan.of(plan).services(services), user).start(answer));
+        return session.start(answer ->
+                new RolloutStart(this, DeployPlan.of(plan).services(services), List.of(), user).start(answer));
     }
 
     @Override
-    public CompletableFuture<DeployResult> deploy(DeployPlan plan, String user) {
-        return session.start(answer -> new RolloutStart(this, plan, user).deploy(false, answer));
+    public CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax, String user) {
+        return session.start(answer -> new RolloutStart(this, plan, uncheckedSyntax, user).deploy(false, answer));
     }
 
     @Override
-    public CompletableFuture<DeployResult> plan(DeployPlan plan, String user) {
-        return session.start(answer -> new RolloutStart(this, plan, user).deploy(true, answer));
+    public CompletableFuture<DeployReport> plan(DeployPlan plan, List<String> uncheckedSyntax, String user) {
+        return session.start(answer -> new RolloutStart(this, plan, uncheckedSyntax, user).deploy(true, answer));
     }
 
     Attributes authorship(String user, String message) {

@@ -2,7 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployResult;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -56,13 +56,13 @@ final class RolloutStart {
     /// Null for a dry run and a plain rollout.
     private DeployTurns.@Nullable Turn turn;
 
-    RolloutStart(RolloutRequests requests, DeployPlan plan, String user) {
+    RolloutStart(RolloutRequests requests, DeployPlan plan, List<String> uncheckedSyntax, String user) {
         this.requests = requests;
         this.parts = requests.parts();
         this.rollouts = parts.keys().rollouts();
         this.plan = plan;
         this.by = requests.authorship(user, plan.rollout().message());
-        this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(plan.uncheckedSyntax()));
+        this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(uncheckedSyntax));
     }
 
     /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
@@ -76,7 +76,7 @@ final class RolloutStart {
         });
     }
 
-    void deploy(boolean isDryRun, Answer<DeployResult> answer) {
+    void deploy(boolean isDryRun, Answer<DeployReport> answer) {
         Function<String, Optional<String>> denial =
                 isDryRun ? key -> rights().denial(Rights.Action.GET, key) : rights()::deployDenial;
         check(change -> denial.apply(change.key()));
@@ -93,7 +93,7 @@ final class RolloutStart {
         });
     }
 
-    private void compare(boolean isDryRun, Answer<DeployResult> answer) {
+    private void compare(boolean isDryRun, Answer<DeployReport> answer) {
         requests.requireContact("a deployment");
         List<String> open = openRollouts();
         // A large prefix must not delay the event loop.
@@ -115,10 +115,10 @@ final class RolloutStart {
                 .toList();
     }
 
-    private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployResult> answer) {
+    private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployReport> answer) {
         refuseDuringRollout(diff);
         if (diff.changes().isEmpty()) {
-            answer.succeeded(diff.result(Optional.empty(), isDryRun));
+            answer.succeeded(new DeployReport(diff.result(Optional.empty(), isDryRun), List.of()));
             return;
         }
         List<Integer> approvals = plan.approvals().stream()
@@ -136,8 +136,8 @@ final class RolloutStart {
                 requireCare(request);
             }
             checkReaders(request, answer, warnings -> {
-                Consumer<RolloutReport> succeed = report -> answer.succeeded(
-                        diff.result(Optional.of(report), isDryRun).withWarnings(warnings));
+                Consumer<RolloutReport> succeed = report ->
+                        answer.succeeded(new DeployReport(diff.result(Optional.of(report), isDryRun), warnings));
                 if (isDryRun) {
                     succeed.accept(preview(request));
                 } else {

@@ -7,7 +7,7 @@ import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployResult;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RolloutCall;
@@ -47,7 +47,7 @@ final class RolloutHandler {
         Rollouts rollouts = session.rollouts();
         Function<RolloutReport, Reply> one =
                 report -> new Reply.Rollout(id, report, call.action() != RolloutCall.Action.PROGRESS);
-        Function<DeployResult, Reply> deployed = result -> new Reply.Deployed(id, result);
+        Function<DeployReport, Reply> deployed = result -> new Reply.Deployed(id, result);
         DeployPlan plan = call.plan().orElseGet(() -> DeployPlan.of(List.of()));
         return switch (call.action()) {
             case START -> reply(rollouts.start(plan.rollout(), plan.services(), user), one);
@@ -55,8 +55,8 @@ final class RolloutHandler {
             case ABORT -> reply(rollouts.abort(call.rollout(), user), one);
             case RESUME -> reply(rollouts.resume(call.rollout(), call.tolerated(), user), one);
             case PROMOTE -> reply(rollouts.promote(call.rollout(), user), one);
-            case DEPLOY -> reply(rollouts.deploy(plan, user), deployed);
-            case DRY_RUN -> reply(rollouts.plan(plan, user), deployed);
+            case DEPLOY -> reply(rollouts.deploy(plan, call.uncheckedSyntax(), user), deployed);
+            case DRY_RUN -> reply(rollouts.plan(plan, call.uncheckedSyntax(), user), deployed);
             case APPROVE -> reply(rollouts.approve(call.rollout(), user), one);
             case UNDO -> reply(rollouts.undo(call.rollout(), new WriteNote(user, call.message())), one);
             case LIST ->

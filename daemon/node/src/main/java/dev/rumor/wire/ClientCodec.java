@@ -303,7 +303,7 @@ public final class ClientCodec {
             case Reply.Rollout rollout ->
                 message.getRolloutBuilder().setStatus(DeployMapper.toProtobuf(rollout.report(), rollout.hasChanges()));
             case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());
-            case Reply.Deployed deployed -> message.setRollout(DeployMapper.toProtobuf(deployed.result()));
+            case Reply.Deployed deployed -> message.setRollout(DeployMapper.toProtobuf(deployed.report()));
             case Reply.Usage usage -> message.setUsage(UsageMapper.toProtobuf(usage.usage()));
             case Reply.Forgotten forgotten -> message.getForgetBuilder().addAllHosts(forgotten.hosts());
             case Reply.Schemas list -> message.setSchema(SchemaCodec.encode(list));

@@ -2,7 +2,7 @@ package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
-import dev.rumor.client.DeployResult;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
@@ -117,7 +117,7 @@ public sealed interface Reply {
     record Rollout(long id, RolloutReport report, boolean hasChanges) implements Reply {}
 
     /// The start of a deployment, or its dry run.
-    record Deployed(long id, DeployResult result) implements Reply {}
+    record Deployed(long id, DeployReport report) implements Reply {}
 
     record Usage(long id, KeyUsage usage) implements Reply {}
 

@@ -14,6 +14,7 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryQuery;
@@ -420,10 +421,14 @@ class DeployRequestsTest {
     void aListOfAllKeysCausesOnlyAWarning() {
         session(second, "admin").named("backup").list("").join();
 
-        DeployResult started = client.deploy(quick(set("exported/a", "1")));
+        DeployPlan plan = quick(set("exported/a.json", "{template"));
+        DeployReport planned = node.planDeployment(plan, List.of("*.json")).join();
+        DeployReport started = client.deploy(plan, List.of("*.json"));
 
         assertThat(started.warnings()).singleElement().asString().contains("'backup' on second");
-        assertThat(node.awaitRolloutReport(id(started)).join().hasSucceeded()).isTrue();
+        assertThat(planned.warnings()).isEqualTo(started.warnings());
+        assertThat(node.awaitRolloutReport(id(started.result())).join().hasSucceeded())
+                .isTrue();
         assertThat(client.forgetReader("", true, "backup", "")).containsExactly("second");
     }
 

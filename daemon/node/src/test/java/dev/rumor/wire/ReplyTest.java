@@ -9,6 +9,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
@@ -141,7 +142,10 @@ class ReplyTest {
         List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
         return Stream.of(
                 new Reply.Deployed(
-                        52, new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false)),
+                        52,
+                        new DeployReport(
+                                new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false),
+                                List.of())),
                 new Reply.Usage(80, usage()),
                 new Reply.Forgotten(84, List.of("db")),
                 new Reply.Schemas(81, List.of(SchemaRule.ofJsonSchema("k", "{}"))),

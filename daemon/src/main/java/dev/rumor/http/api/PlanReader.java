@@ -1,6 +1,7 @@
 package dev.rumor.http.api;
 
 import dev.rumor.client.DeployPlan;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,4 +9,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param rollout sets only the rollout and the services of its result
 @NullMarked
-public record PlanReader(Function<byte[], DeployPlan> rollout, Function<byte[], DeployPlan> deployment) {}
+public record PlanReader(Function<byte[], DeployPlan> rollout, Function<byte[], Deployment> deployment) {
+
+    public record Deployment(DeployPlan plan, List<String> uncheckedSyntax) {}
+}

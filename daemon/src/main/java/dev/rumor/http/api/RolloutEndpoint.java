@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutReport;
@@ -49,17 +50,18 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         // A plan can have several megabytes.
         return ApiResponse.after(
                 Worker.RESPONSES.run(() -> RegistrationEndpoint.valid(reader.deployment(), request.body())),
-                plan -> ApiResponse.after(
+                body -> ApiResponse.after(
                         filterFailure(
                                 hidden,
                                 isDryRun
-                                        ? rollouts.plan(plan, author(request))
-                                        : rollouts.deploy(plan, author(request))),
+                                        ? rollouts.plan(body.plan(), body.uncheckedSyntax(), author(request))
+                                        : rollouts.deploy(body.plan(), body.uncheckedSyntax(), author(request))),
                         result -> Worker.RESPONSES.respond(() -> deployed(result, hidden))));
     }
 
-    private static ApiResponse deployed(DeployResult result, HiddenValues hidden) {
-        JsonObject json = hidden.filter(RolloutJson.result(result));
+    private static ApiResponse deployed(DeployReport report, HiddenValues hidden) {
+        DeployResult result = report.result();
+        JsonObject json = hidden.filter(RolloutJson.result(report));
         return result.isDryRun() || result.rollout().isEmpty()
                 ? ApiResponse.json(json)
                 : created(result.rollout().get(), json);

@@ -3,7 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployResult;
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
@@ -85,16 +85,16 @@ public final class DeployCommand extends RolloutCommand {
     @Override
     void run() {
         source.checkPruning(prune, force, spec);
-        DeployResult result;
+        DeployReport deployed;
         try {
-            result = send(emptyPlan(), source.read(stdio, hide));
+            deployed = send(emptyPlan(), uncheckedSyntax.patterns(), source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
-        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hide.values()).print(result));
-        result.rollout().ifPresent(report -> {
+        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hide.values()).print(deployed));
+        deployed.result().rollout().ifPresent(report -> {
             if (!json) {
-                result.warnings().forEach(warning -> stdio.printError("warning: " + warning));
+                deployed.warnings().forEach(warning -> stdio.printError("warning: " + warning));
             }
             stages.warnOfUnselectedHosts(stdio);
             if (!dryRun) {
@@ -112,7 +112,6 @@ public final class DeployCommand extends RolloutCommand {
                 .toList();
         return DeployPlan.of(stages.plan(List.of()))
                 .services(stages.services())
-                .skipSyntaxCheck(uncheckedSyntax.patterns())
                 .deadline(deadline)
                 .allowUntested(allowsUntested)
                 .approveAfter(numbers);
@@ -129,7 +128,7 @@ public final class DeployCommand extends RolloutCommand {
         return number;
     }
 
-    private DeployResult send(DeployPlan emptyPlan, List<InputKey> input) {
+    private DeployReport send(DeployPlan emptyPlan, List<String> unchecked, List<InputKey> input) {
         if (input.isEmpty()) {
             // A failed checkout must neither pass as "no change" nor prune all keys.
             throw RumorException.failed("the input has no keys, so nothing was deployed: check the path");
@@ -137,7 +136,7 @@ public final class DeployCommand extends RolloutCommand {
         try (RumorClient client = node.connect()) {
             DeployPlan plan = withKeys(
                     withPruning(emptyPlan, client), input, client.status().limits());
-            return dryRun ? client.planDeployment(plan) : start(() -> client.deploy(plan));
+            return dryRun ? client.planDeployment(plan, unchecked) : start(() -> client.deploy(plan, unchecked));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
 
-    void print(DeployResult result) {
+    void print(DeployReport deployed) {
+        DeployResult result = deployed.result();
         if (json) {
-            JsonObject object = hidden.filter(RolloutJson.result(result));
+            JsonObject object = hidden.filter(RolloutJson.result(deployed));
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {

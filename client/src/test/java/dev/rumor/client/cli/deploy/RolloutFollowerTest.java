@@ -3,6 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
@@ -53,7 +54,7 @@ class RolloutFollowerTest {
 
     private static ClientReply.Builder reply(String state, Duration deadline) {
         DeployResult result = new DeployResult(Optional.of(report(state, deadline)), List.of(), 0, false);
-        return ClientReply.newBuilder().setRollout(DeployMapper.toProtobuf(result));
+        return ClientReply.newBuilder().setRollout(DeployMapper.toProtobuf(new DeployReport(result, List.of())));
     }
 
     private static Cli.Result deploy(Duration deadline, FakeDaemon.RequestHandler status) {
