@@ -53,6 +53,8 @@ record CheckGates(String member, CheckResults results, StateMap map) {
             verdict = result.began().isPresent() ? Verdict.FAILING : Verdict.PENDING;
         }
         return Gate.check("the check '" + state.id() + "'", verdict, state.output(), result.service(), result.period())
+                .withMaintenance(
+                        result.service().isEmpty() && !state.serviceId().isEmpty())
                 .withAge(
                         result.began().isPresent()
                                 ? System.nanoTime() - result.began().getAsLong()

@@ -5,6 +5,7 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ReaderText;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.query.MemberQueries;
@@ -85,6 +86,14 @@ public final class DeployTurns {
                 .orElse("");
     }
 
+    /// A node notices only after some seconds that it is cut off, so most members must answer.
+    static Optional<String> findSilence(List<String> silent, int answered, int tolerated) {
+        return silent.size() > Math.max(0, tolerated) && silent.size() >= answered
+                ? Optional.of(silent.size() + " of " + (silent.size() + answered) + " members did not answer ("
+                        + ReaderText.abridge(silent) + ")")
+                : Optional.empty();
+    }
+
     /// The timers of the waiting turns can end with the event loop.
     void close() {
         List.copyOf(open).forEach(each -> each.begun.completeExceptionally(NodeException.stopped()));
@@ -158,14 +167,12 @@ public final class DeployTurns {
                     return Optional.of("this node has not received the last rollout of " + each.getKey());
                 }
             }
-            // A node notices only after some seconds that it is cut off.
-            long silent = queries.members().stream()
+            List<String> silent = queries.members().stream()
                     .filter(each -> MemberQueries.canAnswer(each) && Topic.TURN.isKnownTo(each.member()))
-                    .filter(each -> !responses.containsKey(each.member().name()))
-                    .count();
-            return silent > Math.max(0, tolerated) && silent >= responses.size()
-                    ? Optional.of(silent + " of " + (silent + responses.size()) + " members did not answer")
-                    : Optional.empty();
+                    .map(each -> each.member().name())
+                    .filter(name -> !responses.containsKey(name))
+                    .toList();
+            return findSilence(silent, responses.size(), tolerated);
         }
 
         private void end() {

@@ -61,6 +61,7 @@ final class UsageTable {
         volatile long burstMillis;
         volatile long blockedMillis;
         volatile boolean isRepeated;
+        volatile boolean wasSoon;
         volatile boolean isExport;
         volatile @Nullable SeenValues seen;
 
@@ -157,7 +158,10 @@ final class UsageTable {
         Reads reads = found != null ? found : add(interest, now);
         if (reads.lastMillis != now) {
             if (Math.abs(now - reads.burstMillis) >= REPEAT_MILLIS) {
-                reads.isRepeated = now - reads.lastMillis <= POLL_MILLIS;
+                boolean isSoon = now - reads.lastMillis <= POLL_MILLIS;
+                // The second list of all keys can be the retry of an export.
+                reads.isRepeated = isSoon && (reads.wasSoon || !reads.isExport);
+                reads.wasSoon = isSoon;
                 reads.burstMillis = now;
             }
             boolean wasIdle = now - reads.lastMillis > IDLE_MILLIS;
@@ -280,6 +284,7 @@ final class UsageTable {
             reads.seen = row.seen();
             reads.isExport = row.isExport();
             reads.isRepeated = row.use() != Use.READ;
+            reads.wasSoon = reads.isRepeated;
             (row.isFolded() ? folded : exact).put(row.interest(), reads);
         }
         expire();

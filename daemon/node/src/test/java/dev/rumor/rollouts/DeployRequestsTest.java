@@ -453,6 +453,18 @@ class DeployRequestsTest {
     }
 
     @Test
+    void theRefusalOfADryRunShowsNoValuesAndNoOtherKeys() {
+        write(set("team/a", "old-secret"));
+        session(second, "admin").named("app").get("team/a", "").join();
+        session(second, "admin").named("app").get("team/secret", "").join();
+        Rollouts reader = session(node, "get team/a").rollouts();
+
+        assertThatThrownBy(reader.plan(quick(set("team/a", "new-secret")), "")::join)
+                .hasMessageContaining("'app' on second")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
     void onlyTheRightToSetCanLeaveOutAnotherServiceThatReads() throws IOException {
         Rumor exporter = NODES.start("exporter");
         Rumor web = NODES.start("web", exporter);

@@ -3,6 +3,7 @@ package dev.rumor.rollouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.wire.TurnCodec.Claim;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TurnClaimsTest {
@@ -32,5 +33,14 @@ class TurnClaimsTest {
 
         assertThat(claims.admit(new Claim("app/", 6))).isTrue();
         assertThat(claims.isHeld(OWN)).isFalse();
+    }
+
+    @Test
+    void aTurnNeedsAnswersFromMostMembersUnlessTheOthersAreTolerated() {
+        List<String> silent = List.of("c", "d");
+        assertThat(DeployTurns.findSilence(silent, 2, 1)).contains("2 of 4 members did not answer (c, d)");
+        assertThat(DeployTurns.findSilence(silent, 2, 2)).isEmpty();
+        assertThat(DeployTurns.findSilence(silent, 3, 0)).isEmpty();
+        assertThat(DeployTurns.findSilence(List.of(), 1, 0)).isEmpty();
     }
 }

@@ -93,8 +93,11 @@ class UsageTableTest {
             table.note(all, null);
             now += 5_000;
             table.noteEndOfList(all, SeenValues.NONE);
+            now += 60_000;
+            table.note(all, null); // a retry
             assertThat(users("a")).extracting(Row::useInRollouts).containsExactly(Use.EXPORT);
         }
+        now += 60_000;
         table.note(all, null);
         table.note(new Interest("web", "a", true), null);
         assertThat(users("a")).extracting(Row::useInRollouts).containsExactlyInAnyOrder(Use.POLL, Use.READ);

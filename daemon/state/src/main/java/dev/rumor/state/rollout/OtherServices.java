@@ -3,6 +3,7 @@ package dev.rumor.state.rollout;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// The checks of the services on this member that a deployment does not name, although they can be the real users.
+/// The checks on this member outside the services that a deployment names. They can belong to the real users.
 ///
 /// A wrong value keeps a check down, while an unreliable check passes now and then. So each check only has to pass
 /// once after the soak time. These checks never test a key. After a restart, none of them counts as failing before.
@@ -19,6 +20,9 @@ final class OtherServices {
 
     /// A check gets a second soak time to pass, and at least this number of runs.
     private static final int MIN_RUNS = 3;
+
+    /// Limits these runs for a failing check. Unlike an abort at the deadline, a failure also stops the retry.
+    private static final long MAX_FAILING_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Rollout rollout;
     private final RolloutHost local;
@@ -33,6 +37,8 @@ final class OtherServices {
     /// Whether these values have broken one of the checks before. Its program can be too broken to read them again.
     private boolean isRetry;
 
+    private List<String> failedEarlier = List.of();
+
     /// Since when the programs have the values.
     private long sinceNanos = Long.MIN_VALUE;
 
@@ -44,6 +50,7 @@ final class OtherServices {
 
     /// Call this before the member shows the values. A check that an earlier attempt has broken still counts.
     void begin(Target target) {
+        failedEarlier = target.failedGates();
         for (Gate gate : gates()) {
             if (gate.verdict() != Verdict.PASSING
                     && gate.verdict() != Verdict.UNCHECKED
@@ -72,11 +79,13 @@ final class OtherServices {
             passed.clear();
         }
         awaited.values().removeIf(gate -> gate.verdict() == Verdict.PASSING);
-        for (Gate gate : gates()) {
+        List<Gate> gates = gates();
+        boolean hasOtherEvidence = gates.stream().anyMatch(this::givesEvidence);
+        for (Gate gate : gates) {
             if (nanos >= beganNanos + soakNanos && hasPassedWithValues(gate, nanos)) {
                 passed.add(gate.name());
             }
-            if (counts(gate) && !passed.contains(gate.name())) {
+            if (counts(gate) && !passed.contains(gate.name()) && !(hasOtherEvidence && isDispensable(gate))) {
                 awaited.put(gate.name(), gate);
             } else {
                 awaited.remove(gate.name());
@@ -90,10 +99,23 @@ final class OtherServices {
     }
 
     private boolean counts(Gate gate) {
-        return !gate.service().isEmpty()
+        return !gate.isCommand()
+                && !gate.isInMaintenance()
                 && !rollout.definition.namesService(gate.service())
-                && !failingBefore.contains(gate.name())
-                && !RolloutGates.isSlow(gate, soakNanos);
+                && !failingBefore.contains(gate.name());
+    }
+
+    private boolean givesEvidence(Gate gate) {
+        return gate.isCommand()
+                || rollout.definition.namesService(gate.service())
+                || counts(gate) && (!RolloutGates.isSlow(gate, soakNanos) || passed.contains(gate.name()));
+    }
+
+    /// As without named services, another gate replaces the next run of a slow check, but does not excuse a failure.
+    private boolean isDispensable(Gate gate) {
+        return RolloutGates.isSlow(gate, soakNanos)
+                && gate.verdict() != Verdict.FAILING
+                && !failedEarlier.contains(gate.name());
     }
 
     private boolean hasPassedWithValues(Gate gate, long nanos) {
@@ -102,8 +124,9 @@ final class OtherServices {
     }
 
     private boolean isOverdue(Gate gate, long nanos) {
-        return nanos - sinceNanos - soakNanos
-                >= Math.max(soakNanos, MIN_RUNS * gate.period().toNanos());
+        long runs = MIN_RUNS * gate.period().toNanos();
+        long allowed = gate.verdict() == Verdict.FAILING ? Math.min(runs, MAX_FAILING_NANOS) : runs;
+        return nanos - sinceNanos - soakNanos >= Math.max(soakNanos, allowed);
     }
 
     boolean haveAllPassed() {

@@ -19,6 +19,7 @@ public interface RolloutHost {
     /// @param service the service of a check; empty for a check of the member itself
     /// @param period the interval or the TTL of a check
     /// @param ageNanos how long ago the run with this result began
+    /// @param isInMaintenance whether the check belongs to an instance in maintenance; its service is then empty
     record Gate(
             String name,
             boolean isCommand,
@@ -27,17 +28,22 @@ public interface RolloutHost {
             List<String> keys,
             String service,
             Duration period,
-            long ageNanos) {
+            long ageNanos,
+            boolean isInMaintenance) {
         public static Gate command(String name, Verdict verdict, String detail, List<String> keys) {
-            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO, 0);
+            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO, 0, false);
         }
 
         public static Gate check(String name, Verdict verdict, String detail, String service, Duration period) {
-            return new Gate(name, false, verdict, detail, List.of(), service, period, 0);
+            return new Gate(name, false, verdict, detail, List.of(), service, period, 0, false);
         }
 
         public Gate withAge(long nanos) {
-            return new Gate(name, isCommand, verdict, detail, keys, service, period, nanos);
+            return new Gate(name, isCommand, verdict, detail, keys, service, period, nanos, isInMaintenance);
+        }
+
+        public Gate withMaintenance(boolean isOn) {
+            return new Gate(name, isCommand, verdict, detail, keys, service, period, ageNanos, isOn);
         }
     }
 

@@ -111,7 +111,7 @@ final class RolloutUsers {
         Checks all = host.checks(candidate.member, List.of());
         boolean isActive = candidate.strongest.compareTo(Use.POLL) >= 0
                 || candidate.strongest.isUser() && failures.repeatsAllValues(candidate.member.name());
-        return isActive && !isUser(candidate) && all.hasInstance() && all.passing() + all.failing() > 0;
+        return isActive && !isUser(candidate) && all.passing() + all.failing() > 0;
     }
 
     private BitSet followed(Candidate candidate) {

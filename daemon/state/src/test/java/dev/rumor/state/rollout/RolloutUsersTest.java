@@ -26,6 +26,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The hosts `b`, `c` and `d` read the key `k`, unless a test changes this. The host `f` starts the rollouts.
 class RolloutUsersTest {
@@ -285,6 +287,42 @@ class RolloutUsersTest {
         canary.gates.removeFirst();
         assertEnds(Phase.FAILED);
         assertThat(reachedBy("bad")).containsExactly("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', PT1S, 0", "web, P1D, 600"})
+    void a_check_of_the_host_or_a_slow_one_also_stops_a_guarded_deployment(
+            String service, Duration period, int seconds) {
+        nameApi("b", "c", "d");
+        canary.gates.set(0, Gate.check("other", Verdict.PASSING, "", service, period));
+        start("bad");
+        canary.gates.set(0, Gate.check("other", Verdict.FAILING, "", service, period));
+        cluster.run(seconds);
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
+    }
+
+    @Test
+    void a_slow_check_of_another_service_is_awaited_only_without_another_gate() {
+        nameApi("b", "d");
+        Gate slow = Gate.check("slow", Verdict.PASSING, "", "web", Duration.ofMinutes(5));
+        Stream.of("b", "c").forEach(each -> host(each).gates.set(0, slow.withAge(Long.MAX_VALUE)));
+        start("new");
+        cluster.run(100);
+        assertThat(status().phase().hasEnded()).isFalse();
+        host("c").gates.set(0, slow);
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void an_instance_in_maintenance_does_not_stop_a_guarded_deployment() {
+        nameApi("b", "c", "d");
+        checkWeb(canary, Verdict.PASSING);
+        start("new");
+        canary.gates.set(
+                0,
+                Gate.check("check web", Verdict.FAILING, "", "", Duration.ZERO).withMaintenance(true));
+        assertEnds(Phase.COMPLETED);
     }
 
     @Test
