@@ -94,7 +94,9 @@ public final class OpenQuestions {
 
         @Override
         public void answered(Origin member, byte[] answer, long roundTripNanos) {
-            if (answer.length <= maxBytes) {
+            // A silent member causes a second round, in which the others have nothing left to forget.
+            boolean isSettled = topic == Topic.FORGET && byMember.containsKey(member.name());
+            if (answer.length <= maxBytes && !isSettled) {
                 byMember.put(member.name(), answer);
             }
         }
