@@ -146,7 +146,7 @@ public final class Program implements AutoCloseable {
     }
 
     /// @param name without SIG
-    void signal(String name) {
+    public void signal(String name) {
         try {
             int exit = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                     .inheritIO()

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The name and the ports of a daemon. They remain the same when another release starts on the host.
-final class Host implements AutoCloseable {
+public final class Host implements AutoCloseable {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -34,7 +34,7 @@ final class Host implements AutoCloseable {
 
     /// @param directory the working directory of the daemon
     /// @param options for each start
-    Host(Path directory, String name, String... options) {
+    public Host(Path directory, String name, String... options) {
         this.directory = directory;
         this.name = name;
         this.permanentOptions = List.of(options);
@@ -45,15 +45,15 @@ final class Host implements AutoCloseable {
         return hosts.stream().map(Host::address).collect(Collectors.joining(","));
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + ports.getFirst();
     }
 
-    Host start(Release release, String... options) {
+    public Host start(Release release, String... options) {
         List<String> arguments = new ArrayList<>(List.of("daemon", "--name", name, "--listen", address()));
         arguments.addAll(List.of("--http", "127.0.0.1:" + ports.getLast()));
         arguments.addAll(permanentOptions);
@@ -63,7 +63,7 @@ final class Host implements AutoCloseable {
     }
 
     /// Waits for the line that the daemon prints when it accepts requests.
-    Host awaitReady() {
+    public Host awaitReady() {
         await("ready line of " + name)
                 .failFast(() -> assertThat(daemon.isAlive())
                         .withFailMessage(() -> name + " exited before it was ready: " + log())
@@ -73,12 +73,12 @@ final class Host implements AutoCloseable {
     }
 
     /// The process of the latest start.
-    Program daemon() {
+    public Program daemon() {
         return daemon;
     }
 
     /// The log of the latest start.
-    List<String> log() {
+    public List<String> log() {
         return daemon.errorLines();
     }
 
@@ -87,7 +87,8 @@ final class Host implements AutoCloseable {
     }
 
     /// @param headers names and values in turn
-    <T> HttpResponse<T> send(String method, String path, String body, BodyHandler<T> handler, String... headers) {
+    public <T> HttpResponse<T> send(
+            String method, String path, String body, BodyHandler<T> handler, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.getLast() + path))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         try {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// A build of Rumor. The tests use it only as a user does: through its launcher and its jars.
 ///
 /// @param home the directory of `rumor.jar` and `lib`
-record Release(String version, Path launcher, Path home) {
+public record Release(String version, Path launcher, Path home) {
 
     /// The tag of the tests that only the module `compatibility` runs.
     static final String NEEDS_EARLIER = "earlier-releases";
@@ -56,7 +56,7 @@ record Release(String version, Path launcher, Path home) {
     }
 
     /// @param directory the working directory, which also receives the output
-    Program start(Path directory, Map<String, String> variables, List<String> arguments) {
+    public Program start(Path directory, Map<String, String> variables, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add("JAVA_HOME=" + System.getProperty("java.home"));
         command.add("RUMOR_JAVA_OPTS=" + JVM_OPTIONS);
@@ -67,7 +67,7 @@ record Release(String version, Path launcher, Path home) {
     }
 
     /// Runs a command that must succeed, and returns its output.
-    List<String> run(Path directory, String... arguments) {
+    public List<String> run(Path directory, String... arguments) {
         try (Program program = start(directory, Map.of(), List.of(arguments))) {
             assertThat(program.exitCode())
                     .as(() -> "exit code of " + List.of(arguments) + " of " + this + ": " + program.errorLines())
