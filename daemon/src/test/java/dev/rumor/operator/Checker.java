@@ -6,6 +6,7 @@ import dev.rumor.acceptance.Program;
 import dev.rumor.operator.Machine.Fault;
 import dev.rumor.operator.Terminal.Result;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,26 +37,22 @@ record Checker(List<Machine> machines, Terminal terminal, Duration patience) {
 
     /// Waits for the connections after a start. Without them, a deployment would not know all of its hosts.
     void awaitConnections() {
-        for (Machine machine : machines) {
-            eventually(FILE_POLL, () -> {
-                String members = machine.request("GET", "/v1/members");
-                long active = members.lines()
-                        .flatMap(line -> JsonMapper.shared().readTree(line).findValuesAsString("state").stream())
-                        .filter("active"::equals)
-                        .count();
-                require(
-                        active >= machines.size() && !members.contains("absent"),
-                        "%s lacks a member: %s",
-                        machine,
-                        members);
-                machines.forEach(Checker::checkWatcherRuns);
-                String usage = machine.request("GET", "/v1/usage?prefix=" + Model.WEB);
-                long commands = JsonMapper.shared().readTree(usage).findValuesAsString("kind").stream()
-                        .filter("command"::equals)
-                        .count();
-                require(commands == machines.size(), "a watcher does not connect: %s", usage);
-            });
-        }
+        await().pollInSameThread()
+                .failFast(() -> machines.forEach(Checker::checkWatcherRuns))
+                .untilAsserted(() -> machines.forEach(this::checkConnections));
+    }
+
+    private void checkConnections(Machine machine) {
+        String members = machine.request("GET", "/v1/members");
+        boolean hasAll =
+                count(members, "state", "active") >= machines.size() && count(members, "reachability", "absent") == 0;
+        require(hasAll, "%s lacks a member: %s", machine, members);
+        String usage = machine.request("GET", "/v1/usage?prefix=" + Model.WEB);
+        require(count(usage, "kind", "command") == machines.size(), "a watcher does not connect: %s", usage);
+    }
+
+    private static int count(String json, String field, String value) {
+        return Collections.frequency(JsonMapper.shared().readTree(json).findValuesAsString(field), value);
     }
 
     /// Each daemon has exactly the expected keys. This check grants no time beyond the replication.
