@@ -115,6 +115,8 @@ record Checker(List<Machine> machines, Terminal terminal, Duration patience) {
             Result result = terminal.run(asked, DOCTOR);
             JsonNode report = result.lastJson();
             report.path("findings").forEach(finding -> terminal.note("  " + finding));
+            // A late answer of a member must not count as the report of its fault.
+            require(!report.findValuesAsString("kind").contains("unknown"), "doctor lacks an answer: %s", report);
             List<String> named = result.succeeded() ? List.of() : report.findValuesAsString("member");
             machines.stream()
                     .filter(machine -> !named.contains(machine.toString()))
