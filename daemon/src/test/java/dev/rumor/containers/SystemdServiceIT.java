@@ -95,7 +95,8 @@ class SystemdServiceIT {
     @Test
     void theServiceStartsReloadsAndRestartsWithoutItsSeeds() {
         // Unlike the commands of Rumor, bash tries only once.
-        sh("dpkg --install /packages/rumor_*_amd64.deb && : </dev/tcp/127.0.0.1/7400 && rumor broadcast hello");
+        sh("dpkg --install /packages/rumor_*_amd64.deb && : </dev/tcp/127.0.0.1/7400 && rumor broadcast hello"
+                + " --timeout " + TestTimeout.OPTION);
         String process = sh("systemctl show --property MainPID rumor");
 
         sh("echo RUMOR_SEEDS=127.0.0.1:7401 >>/etc/rumor/rumor.env");
