@@ -29,6 +29,9 @@ final class HostFiles {
     static final String SECRET_FILE = "secret_file";
     private static final long LOW_BYTES = 1L << 30;
 
+    /// Enough to parse the files on a busy host, and less than the time for an answer.
+    private static final int MAX_SECONDS = 3;
+
     private final String name;
     private final Optional<Path> dataDir;
     private final Optional<Path> secret;
@@ -43,7 +46,7 @@ final class HostFiles {
         this.secret = secret;
     }
 
-    /// Completes within a second, on any thread.
+    /// Completes within [#MAX_SECONDS], on any thread.
     synchronized CompletableFuture<List<Finding>> inspect() {
         if (inspection.isDone()) {
             // A virtual thread would block its carrier.
@@ -51,12 +54,12 @@ final class HostFiles {
                     this::read, Thread.ofPlatform().daemon().name("rumor-doctor")::start);
             result = inspection
                     .copy()
-                    .orTimeout(1, TimeUnit.SECONDS)
+                    .orTimeout(MAX_SECONDS, TimeUnit.SECONDS)
                     .exceptionally(failure -> List.of(new Finding(
                             UNKNOWN,
                             "unknown",
                             name,
-                            "its free space and its files could not be checked within 1 s",
+                            "its free space and its files could not be checked within " + MAX_SECONDS + " s",
                             "check the disks of this host")));
         }
         return result;

@@ -53,8 +53,9 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
         Stream.of(disk, recordLog(state), undecodable(), security.flatMap(this::certificate))
                 .flatMap(Optional::stream)
                 .forEach(findings::add);
+        // A faulty disk also explains why its files could not be checked.
         ofHost.stream()
-                .filter(each -> disk.isEmpty() || !each.kind().equals("disk"))
+                .filter(each -> disk.isEmpty() || !List.of("disk", "unknown").contains(each.kind()))
                 .forEach(findings::add);
         for (Origin each : state.connectivity().map(Connectivity::flapping).orElse(List.of())) {
             findings.add(new Finding(
