@@ -1,6 +1,5 @@
 package dev.rumor.usage;
 
-import dev.rumor.api.NodeException;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.Host;
 import dev.rumor.client.KeyUsage.HostState;
@@ -57,7 +56,7 @@ public final class KeyUsers {
     /// Asks how each member uses these keys. Members that do not answer are missing.
     ///
     /// @param done also runs when the node stops, with the answers so far
-    /// @throws NodeException if too many questions are open
+    /// @throws dev.rumor.api.NodeException if too many questions are open
     public void ask(List<String> keys, Consumer<Map<String, List<Use>>> done) {
         Map<String, List<Use>> uses = new TreeMap<>();
         Optional<byte[]> question = UsageCodec.encodeKeys(keys);

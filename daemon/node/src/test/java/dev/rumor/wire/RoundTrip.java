@@ -121,12 +121,7 @@ public final class RoundTrip {
             case Request.Leave leave ->
                 request.setLeave(LeaveRequest.newBuilder()
                         .setWithinMs(Math.toIntExact(leave.within().toMillis())));
-            case Request.Evict evict ->
-                request.setEvict(EvictRequest.newBuilder()
-                        .setName(evict.name())
-                        .setForce(evict.force())
-                        .setApproval(ByteString.copyFrom(Base64.getDecoder().decode(evict.approval())))
-                        .setPreview(evict.isPreview()));
+            case Request.Evict evict -> request.setEvict(evict(evict));
             case Request.History history -> request.setHistory(HistoryMapper.toProtobuf(history.query()));
             case Request.Revert revert ->
                 request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
@@ -138,12 +133,7 @@ public final class RoundTrip {
                         ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
                                 .setMessage(write.message())
                                 .setRestore(write.isRestore()));
-            case Request.Get get ->
-                request.setGet(GetRequest.newBuilder()
-                        .setKey(get.key())
-                        .setAfter(get.after())
-                        .setStable(get.isStable())
-                        .setHistory(get.needsHistory()));
+            case Request.Get get -> request.setGet(get(get));
             case Request.Watch watch -> request.setWatch(watch(watch));
             case Request.Usage usage ->
                 request.getUsageBuilder().setKey(usage.key()).setPrefix(usage.isPrefix());
@@ -171,6 +161,22 @@ public final class RoundTrip {
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();
+    }
+
+    private static EvictRequest.Builder evict(Request.Evict evict) {
+        return EvictRequest.newBuilder()
+                .setName(evict.name())
+                .setForce(evict.force())
+                .setApproval(ByteString.copyFrom(Base64.getDecoder().decode(evict.approval())))
+                .setPreview(evict.isPreview());
+    }
+
+    private static GetRequest.Builder get(Request.Get get) {
+        return GetRequest.newBuilder()
+                .setKey(get.key())
+                .setAfter(get.after())
+                .setStable(get.isStable())
+                .setHistory(get.needsHistory());
     }
 
     private static VersionsRequest.Builder versions(Request.Versions versions) {
