@@ -58,8 +58,8 @@ public final class PastTime {
     }
 
     private static Instant timestamp(String text, ZonedDateTime now) {
-        if (text.matches("@\\d{1,11}")) {
-            return Instant.ofEpochSecond(Long.parseLong(text.substring(1)));
+        if (text.matches("@\\d{1,11}(\\.\\d{1,9})?")) {
+            return Instant.EPOCH.plus(Duration.parse("PT" + text.substring(1) + "S"));
         }
         Matcher parts = TIMESTAMP.matcher(text.toLowerCase(Locale.ROOT));
         // In 2026-01-31-14:30, the end is hardly meant as an offset.

@@ -25,7 +25,8 @@ class PastTimeTest {
                 "2026-01-31T08:30:00.000Z",
                 "2026-01-31 10:30:00 +0200",
                 "2026-01-31T03:30:00,000000000-05:00",
-                "@1769848200"
+                "@1769848200",
+                "@1769848200.000"
             })
     void allFormsMeanTheSameMoment(String text) {
         assertThat(PastTime.parse(text, NOW)).isEqualTo("2026-01-31T08:30:00Z");

@@ -30,7 +30,6 @@ import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutDefinition.Item;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -388,7 +387,10 @@ public final class RolloutEngine {
                 .allMatch(each -> refused.hasValue(each.key(), each.base().value()))) {
             return "; all its keys already have their previous values";
         }
-        return undoAdvice(refused) + "; 'rumor revert --to " + Instant.ofEpochMilli(refused.entry.wallMillis() - 1)
+        long before = refused.entry.wallMillis() - 1;
+        String seconds =
+                before / 1000 + "." + String.valueOf(1000 + before % 1000).substring(1);
+        return undoAdvice(refused) + "; 'rumor revert --to @" + seconds
                 + "' with a key or --prefix also discards the later changes";
     }
 
