@@ -616,15 +616,6 @@
             </module>
           </checkstyleRules>
         </configuration>
-        <executions>
-          <execution>
-            <!-- Runs before the integration tests, which take minutes. -->
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -781,8 +772,6 @@
       <properties>
         <test.tags>slow | earlier-releases</test.tags>
         <test.order>reversealphabetical</test.order>
-        <checkstyle.skip>true</checkstyle.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <pluginManagement>
@@ -906,14 +895,6 @@
                 <removeUnusedImports/>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>dev.rumor.node</module.name>
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
     <test.order>reversealphabetical</test.order>
   </properties>
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Starts nodes with the data directories of earlier releases, and compares what the commands print with what these
 /// releases have printed.
+@Tag("slow")
 class SampleDataTest {
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
 

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The behaviour that a comparison with one Consul agent cannot show: several daemons, outages and rights.
+@Tag("slow")
 class ConsulCatalogIT {
 
     private static final String REGISTER = "agent/service/register";

@@ -35,10 +35,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node that has never reached its cluster says that it does not know, through all front ends.
+@Tag("slow")
 class UnjoinedNodeTest {
 
     private static final byte[] VALUE = "value".getBytes(UTF_8);

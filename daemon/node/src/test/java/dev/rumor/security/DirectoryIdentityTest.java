@@ -26,9 +26,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Data directories that are cloned, kept by a transient node, or replaced under a running client.
+@Tag("slow")
 class DirectoryIdentityTest extends SecuredNodes {
 
     @Test

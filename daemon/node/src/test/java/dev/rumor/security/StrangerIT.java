@@ -34,9 +34,11 @@ import java.util.List;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Attacks on a secured cluster. Each attack is refused, logged and counted, and the cluster continues to work.
+@Tag("slow")
 class StrangerIT extends SecuredNodes {
 
     private static final byte[] PEER = Encoding.utf8(Framing.PEER_PREFACE);
