@@ -82,7 +82,7 @@ class LauncherBuildIT {
 
     @Test
     void onlyTheFirstStartBuilds() throws IOException {
-        assertThat(messages()).containsExactly("rumor: building for the first time (about a minute) ...");
+        assertThat(messages()).containsExactly("rumor: building for the first time (about two minutes) ...");
         assertThat(messages()).isEmpty();
         assertThat(builds()).isEqualTo(1);
     }
@@ -94,7 +94,7 @@ class LauncherBuildIT {
         Files.writeString(checkout.resolve("daemon/src/test/SomethingTest.java"), "");
         assertThat(messages()).as("tests are not part of the program").isEmpty();
         Files.writeString(checkout.resolve("client/src/main/Client.java"), "");
-        assertThat(messages()).containsExactly("rumor: the sources have changed; building (about a minute) ...");
+        assertThat(messages()).containsExactly("rumor: the sources have changed; building (about two minutes) ...");
         assertThat(messages()).isEmpty();
         assertThat(builds()).isEqualTo(2);
     }
@@ -107,7 +107,7 @@ class LauncherBuildIT {
             assertThat(program.outputLines()).isEmpty();
             assertThat(program.errorLines())
                     .containsExactly(
-                            "rumor: building for the first time (about a minute) ...",
+                            "rumor: building for the first time (about two minutes) ...",
                             "[ERROR] compilation failed",
                             "rumor: the build failed; the complete log is in " + checkout.toRealPath()
                                     + "/target/build.log");
