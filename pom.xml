@@ -93,6 +93,7 @@
     <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
     <test.pages/>
+    <test.timeout>10 m</test.timeout>
     <!-- The number of JVMs that run the test classes of a module. Modules that leave a core idle use several. -->
     <test.forks>1</test.forks>
     <!-- The tests to run. The profile `slow` selects all others. -->
@@ -453,7 +454,7 @@
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.execution.timeout.default = ${test.timeout}
                 junit.jupiter.extensions.autodetection.enabled = true
               </configurationParameters>
             </properties>
@@ -472,7 +473,7 @@
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.execution.timeout.default = ${test.timeout}
                 junit.jupiter.extensions.autodetection.enabled = true
               </configurationParameters>
             </properties>

@@ -101,10 +101,6 @@
           </excludes>
           <!-- Fails if the module daemon was not built. -->
           <failIfNoTests>true</failIfNoTests>
-          <systemPropertyVariables>
-            <!-- Chooses other ports than the tests of the module daemon, which can run at the same time. -->
-            <test.fork.offset>5</test.fork.offset>
-          </systemPropertyVariables>
           <environmentVariables>
             <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
           </environmentVariables>

@@ -61,6 +61,8 @@
       <properties>
         <!-- `.ci/run` sets this in one build, and runs the simulations in another one at the same time. -->
         <skipSimulations>${skipTests}</skipSimulations>
+        <!-- One thread gets a small share of the CPU beside the daemons of other tests. -->
+        <test.timeout>30 m</test.timeout>
         <!-- The optimizing compiler saves time if all long simulations share its code. -->
         <test.forks>1</test.forks>
         <simulation.options>-Xms1g -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</simulation.options>
