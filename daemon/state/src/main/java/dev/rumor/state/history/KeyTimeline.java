@@ -68,16 +68,12 @@ public record KeyTimeline(
 
     /// A concurrent write is not the predecessor of the next one, but the map or a later write can name it.
     private boolean lacksWriteBetween(long after, long before) {
-        LongPredicate isLacking = write -> write > after && write < before && !contains(write);
+        LongPredicate isLacking = write -> write > after && write < before && !Repeats.contains(all, write);
         return entry != null && entry.writes().newest().stream().anyMatch(each -> isLacking.test(each.timestamp()))
                 || all.stream()
                         .anyMatch(
                                 each -> (each.past() == Revision.Past.REPLACED || each.past() == Revision.Past.REPEATED)
                                         && isLacking.test(each.earlier()));
-    }
-
-    private boolean contains(long timestamp) {
-        return all.stream().anyMatch(each -> each.timestamp() == timestamp || each.omits(timestamp));
     }
 
     /// The revisions that stand for omitted writes directly after this index.

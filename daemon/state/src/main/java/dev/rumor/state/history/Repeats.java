@@ -60,12 +60,33 @@ final class Repeats {
             if (!isContinuous(all, k + 1)) {
                 all.set(k + 1, next.withPast(Past.REMOVED, next.earlier()));
                 all.remove(k);
-            } else if (isContinuous(all, k)) {
+            } else if (isContinuous(all, k) && !wouldHideGap(all, k)) {
                 long since = Math.min(before.timestamp(), Math.min(omitsSince(inner), omitsSince(next)));
                 all.set(k + 1, next.withPast(Past.REPEATED, since));
                 all.remove(k);
             }
         }
+    }
+
+    /// A concurrent write that the history lacks is known only because another write names it. An omission must neither
+    /// erase this name nor cover its time.
+    private static boolean wouldHideGap(List<Revision> all, int inner) {
+        long from = all.get(inner - 1).timestamp();
+        long until = all.get(inner + 1).timestamp();
+        for (int k = inner; k < all.size(); k++) {
+            long named = all.get(k).earlier();
+            if (all.get(k).past() == Past.REPLACED
+                    && (k <= inner + 1 || from < named && named < until)
+                    && !contains(all, named)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether the write with this timestamp is one of the revisions, or an omitted repeat.
+    static boolean contains(List<Revision> all, long timestamp) {
+        return all.stream().anyMatch(each -> each.timestamp() == timestamp || each.omits(timestamp));
     }
 
     private static long omitsSince(Revision write) {
