@@ -21,7 +21,8 @@ final class Writer implements AutoCloseable {
     /// @param id null if the request has failed
     record Change(String key, String value, String id) {}
 
-    private static final long PAUSE_MILLIS = 400;
+    /// Each daemon verifies the signatures of ten writers. With shorter pauses, this takes the CPU from the restarts.
+    private static final long PAUSE_MILLIS = 1_000;
 
     private final String name;
     private final Supplier<JavaClient> connect;
