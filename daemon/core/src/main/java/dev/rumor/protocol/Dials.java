@@ -83,9 +83,9 @@ final class Dials {
             }
         }
         for (String name : wanted) {
-            Member member = membership.get(name);
-            if (member != null && !member.addresses().equals(targets.put(name, member.addresses()))) {
-                context.add(new Effect.Connect(name, member.addresses()));
+            List<String> addresses = membership.addressesOf(name);
+            if (membership.get(name) != null && !addresses.equals(targets.put(name, addresses))) {
+                context.add(new Effect.Connect(name, addresses));
             }
         }
     }

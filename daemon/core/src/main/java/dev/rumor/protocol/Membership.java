@@ -444,6 +444,18 @@ final class Membership implements Roster {
         return newest;
     }
 
+    /// The addresses of all members with this name. Only the running one removes the others, and it may learn of them
+    /// only when this node connects. It need not be the newest one.
+    List<String> addressesOf(String name) {
+        List<Member> named = named(name);
+        return named.size() == 1
+                ? named.getFirst().addresses()
+                : named.stream()
+                        .flatMap(each -> each.addresses().stream())
+                        .distinct()
+                        .toList();
+    }
+
     /// All members that were not removed, sorted by origin.
     List<Member> all() {
         return Collections.unmodifiableList(members);

@@ -84,7 +84,7 @@ final class Mesh implements Routing {
         }
         TreeMap<String, List<String>> wanted = new TreeMap<>();
         for (Member member : membership.others()) {
-            wanted.put(member.name(), member.addresses());
+            wanted.put(member.name(), membership.addressesOf(member.name()));
         }
         for (String name : List.copyOf(targets.keySet())) {
             if (!wanted.containsKey(name)) {
