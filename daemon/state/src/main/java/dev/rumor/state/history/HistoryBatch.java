@@ -13,9 +13,11 @@ public final class HistoryBatch {
     private final int values;
     private long memory;
 
-    /// @param values the most changes of one key
+    /// @param values the most changes of one key in the store
     public HistoryBatch(int values) {
-        this.values = values;
+        // The oldest change of a batch can equal the stored value. Both would look like one run, although the batch
+        // has dropped changes between them. With one more change, the limit of the store removes that run.
+        this.values = values == Integer.MAX_VALUE ? values : values + 1;
     }
 
     public long memory() {

@@ -70,9 +70,14 @@ public final class HistoryView {
             next = stored.getLast().key() + '\0';
         }
         HistoryBatch all = new HistoryBatch(Integer.MAX_VALUE);
-        stored.forEach(key -> all.keys().put(key.key(), key));
         all.addAll(history.unsaved(), from, this::isInPage);
         all.addAll(state.unsaved(), from, this::isInPage);
+        for (Revisions key : stored) {
+            Revisions unsaved = all.keys().put(key.key(), key);
+            if (unsaved != null) {
+                key.addAll(unsaved, history.values());
+            }
+        }
         all.keys().values().forEach(state.purges()::applyTo);
         entries.stream("", from)
                 .takeWhile(entry -> isInPage(entry.key()))

@@ -40,6 +40,15 @@ record Revisions(String key, List<Revision> all) {
         return memory(added);
     }
 
+    /// Adds unsaved writes to stored ones. If these have reached their limit of changes, older writes stay out: an
+    /// identical one would extend the oldest run over the changes that the limit has removed.
+    void addAll(Revisions unsaved, int limit) {
+        long changes = 1 + all.stream().skip(1).filter(each -> !each.isRepeat()).count();
+        long oldest = all.isEmpty() || changes < limit ? 0 : all.getFirst().timestamp();
+        unsaved.all.forEach(this::add);
+        keepNewest((int) all.stream().filter(each -> each.timestamp() >= oldest).count());
+    }
+
     /// Keeps this many changes, and all repeats among this many writes. Returns the freed memory.
     long keepChanges(int count) {
         if (all.size() <= count) {

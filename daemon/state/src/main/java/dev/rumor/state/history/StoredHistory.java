@@ -100,7 +100,7 @@ public final class StoredHistory {
         }
         for (Revisions added : unsaved.keys().values()) {
             growth += rows.update(rows.get(added.key()), key -> {
-                added.all().forEach(key::add);
+                key.addAll(added, options.values());
                 limit(key, state);
             });
         }
