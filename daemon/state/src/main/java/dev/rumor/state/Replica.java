@@ -92,7 +92,7 @@ public final class Replica {
         context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         commits = new CommitPlanner(context);
         records = new OwnRecords(context);
-        follower = new LogFollower(context);
+        follower = new LogFollower(context, notes.unread());
         pending = new PendingChanges(context, follower, commits);
         members = new Members(context, notes.hidden());
         clock = new ClusterClock(context, notes);
@@ -262,7 +262,8 @@ public final class Replica {
     }
 
     private void commit(boolean isFinal) {
-        commits.begin(new Commit.Notes(contact.savedNotes().encode(), rollouts.encodeNotes(), isFinal));
+        ClusterNotes notes = contact.savedNotes().withUnread(follower.unread());
+        commits.begin(new Commit.Notes(notes.encode(), rollouts.encodeNotes(), isFinal));
     }
 
     private void occurred(Event event) {

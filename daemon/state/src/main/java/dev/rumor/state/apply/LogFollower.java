@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -71,6 +72,7 @@ public final class LogFollower {
     private final ReplicaContext context;
     private final StateMap map;
     private final Limits limits;
+    private final Map<Origin, Long> unreadAtStart;
     private final Map<Origin, Log> logs = new LinkedHashMap<>();
 
     /// The logs of the current reads.
@@ -93,7 +95,9 @@ public final class LogFollower {
 
     private long lastRead;
 
-    public LogFollower(ReplicaContext context) {
+    /// @param unreadAtStart the result of [#unread] in the last commit
+    public LogFollower(ReplicaContext context, Map<Origin, Long> unreadAtStart) {
+        this.unreadAtStart = unreadAtStart;
         this.context = context;
         this.map = context.map();
         this.limits = context.limits();
@@ -163,6 +167,18 @@ public final class LogFollower {
     public long position(Origin origin) {
         Log log = logs.get(origin);
         return log == null ? 0 : Math.min(Math.max(log.position, log.missingUpTo), map.applied(origin));
+    }
+
+    /// The [#position] in each log that a copy has passed. The next process must continue there, because only the
+    /// records contain the history of the copied keys.
+    public SortedMap<Origin, Long> unread() {
+        SortedMap<Origin, Long> unread = new TreeMap<>();
+        map.versionVector().forEach((origin, applied) -> {
+            if (position(origin) < applied) {
+                unread.put(origin, position(origin));
+            }
+        });
+        return unread;
     }
 
     /// The memory that the map lacks for the next record of each stopped log; 0 if no log has stopped for that
@@ -472,7 +488,8 @@ public final class LogFollower {
         }
         long applied = map.applied(stored.origin());
         boolean isInLog = stored.runEnds().stream().anyMatch(each -> each.number() == applied);
-        return isInLog ? applied : Math.min(applied, stored.begin().number());
+        long read = isInLog ? unreadAtStart.getOrDefault(stored.origin(), applied) : 0;
+        return Math.min(applied, Math.max(read, stored.begin().number()));
     }
 
     public void moved(Origin from, long after, Origin to) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param reachedMillis see [ClusterClock#reachedMillis]; 0 if unknown
 /// @param hidden the members whose values are hidden, with the version of their entry in the member list
 /// @param origins see [ReturningValues]
+/// @param unread see [dev.rumor.state.apply.LogFollower#unread]
 @NullMarked
 public record ClusterNotes(
         Synchronised synchronised,
@@ -31,11 +32,12 @@ public record ClusterNotes(
         long clockCorrectionMillis,
         long reachedMillis,
         SortedMap<Origin, Long> hidden,
-        SortedSet<Origin> origins) {
+        SortedSet<Origin> origins,
+        SortedMap<Origin, Long> unread) {
 
     /// The notes of a directory from release 0.2.
     public static final ClusterNotes NONE =
-            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
+            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
 
     /// See [Contact].
     public enum Synchronised {
@@ -52,7 +54,12 @@ public record ClusterNotes(
     public static final ClusterNotes NEW = NONE.with(Synchronised.NO);
 
     public ClusterNotes with(Synchronised state) {
-        return new ClusterNotes(state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
+        return new ClusterNotes(state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread);
+    }
+
+    public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
+        return new ClusterNotes(
+                synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, logs);
     }
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
@@ -80,7 +87,8 @@ public record ClusterNotes(
                         notes.clockCorrectionMillis(),
                         notes.reachedMillis(),
                         notes.hidden(),
-                        origins)
+                        origins,
+                        notes.unread())
                 .encode();
         keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
         return new StoredKeys.Saved(
@@ -101,11 +109,19 @@ public record ClusterNotes(
         Encoder encoder = Encoder.begin(Format.TAGGED)
                 .number(synchronised.ordinal())
                 .fixed(contactMillis)
-                .fixed(clockCorrectionMillis)
-                .number(hidden.size());
-        hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
+                .fixed(clockCorrectionMillis);
+        encodeNumbers(hidden, encoder);
         encoder.list(origins, encoder::origin);
-        return encoder.attributes(Attributes.NONE).fixed(reachedMillis).toBytes();
+        encoder.attributes(Attributes.NONE).fixed(reachedMillis);
+        if (!unread.isEmpty()) { // earlier releases ignore further bytes
+            encodeNumbers(unread, encoder);
+        }
+        return encoder.toBytes();
+    }
+
+    private static void encodeNumbers(SortedMap<Origin, Long> numbers, Encoder encoder) {
+        encoder.number(numbers.size());
+        numbers.forEach((origin, number) -> encoder.origin(origin).number(number));
     }
 
     public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
@@ -114,13 +130,20 @@ public record ClusterNotes(
                 Synchronised.values()[(int) decoder.number("state", Synchronised.RESTORED.ordinal())];
         long contactMillis = decoder.fixed();
         long clockCorrectionMillis = decoder.fixed();
-        SortedMap<Origin, Long> hidden = new TreeMap<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            hidden.put(decoder.origin(), decoder.number());
-        }
+        SortedMap<Origin, Long> hidden = decodeNumbers(decoder);
         SortedSet<Origin> origins = new TreeSet<>(decoder.list(decoder.number(), decoder::origin));
         decoder.attributes();
         long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
-        return new ClusterNotes(synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
+        SortedMap<Origin, Long> unread = decoder.hasMore() ? decodeNumbers(decoder) : new TreeMap<>();
+        return new ClusterNotes(
+                synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread);
+    }
+
+    private static SortedMap<Origin, Long> decodeNumbers(Decoder decoder) throws InvalidStateException {
+        SortedMap<Origin, Long> numbers = new TreeMap<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            numbers.put(decoder.origin(), decoder.number());
+        }
+        return numbers;
     }
 }

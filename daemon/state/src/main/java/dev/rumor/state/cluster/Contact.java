@@ -339,7 +339,8 @@ public final class Contact {
                 clock.correction(),
                 clock.reachedMillis(),
                 members.hidden(),
-                returning.origins());
+                returning.origins(),
+                ClusterNotes.NONE.unread());
     }
 
     private long save() {

@@ -47,13 +47,17 @@ class LogFollowerTest {
     }
 
     private void start(long... numbers) {
+        host.start(map.snapshot(), TestNode.LIMITS);
+        openLog(numbers);
+    }
+
+    private void openLog(long... numbers) {
         for (long number : numbers) {
             Change change = new Change("k" + number, new byte[1], Lifetime.PERMANENT, new Writes(0, List.of()));
             log.add(new LoggedRecord(number, number, new StateRecord(number, List.of(change)).encode()));
         }
         List<Position> ends =
                 log.stream().map(each -> new Position(each.number(), 1)).toList();
-        host.start(map.snapshot(), TestNode.LIMITS);
         Event.StoredLog stored = new Event.StoredLog(WRITER, Position.START, ends, List.of(), List.of());
         host.occurred(new Event.Started(Optional.empty(), 0, List.of(stored), 0, List.of(), 1));
     }
@@ -74,6 +78,27 @@ class LogFollowerTest {
         map.skip(WRITER, 10);
         start(10, 20);
         assertThat(reads).containsExactly(10L);
+    }
+
+    /// The log stores the records after the commit of the copy, and the process ends before the next commit.
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10})
+    void copied_records_are_read_once_after_a_crash(long read) {
+        host.start();
+        if (read > 0) {
+            openLog(read);
+        }
+        host.replica.map().skip(WRITER, 30);
+        host.stop();
+        reads.clear();
+
+        host.start(TestNode.LIMITS);
+        openLog(20, 30);
+        host.stop();
+        host.start(TestNode.LIMITS);
+        openLog();
+
+        assertThat(reads).containsExactly(read);
     }
 
     /// The other log waits for the own one, whose next record is damaged.

@@ -25,7 +25,8 @@ class ClusterNotesTest {
                 -2,
                 reachedMillis,
                 new TreeMap<>(Map.of(new Origin("b", 7), 9L)),
-                new TreeSet<>(Set.of(new Origin("a", 5))));
+                new TreeSet<>(Set.of(new Origin("a", 5))),
+                new TreeMap<>());
     }
 
     private static ClusterNotes decode(String hex) throws InvalidStateException {
@@ -41,6 +42,13 @@ class ClusterNotesTest {
     void the_reached_time_follows_all_other_fields() throws InvalidStateException {
         assertThat(HexFormat.of().formatHex(notes(2_000).encode())).isEqualTo(WITH_TAIL);
         assertThat(decode(WITH_TAIL)).isEqualTo(notes(2_000));
+    }
+
+    @Test
+    void unread_logs_follow_the_fields_of_earlier_releases() throws InvalidStateException {
+        ClusterNotes notes = notes(2_000).withUnread(new TreeMap<>(Map.of(new Origin("c", 3), 4L)));
+        assertThat(HexFormat.of().formatHex(notes.encode())).isEqualTo(WITH_TAIL + "0101630304");
+        assertThat(ClusterNotes.decode(notes.encode())).isEqualTo(notes);
     }
 
     @Test
