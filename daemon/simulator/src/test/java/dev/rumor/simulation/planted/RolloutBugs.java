@@ -56,7 +56,7 @@ final class RolloutBugs {
                     "afterRestart(note, true)"),
             new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
-                    62,
+                    89,
                     "state/rollout/RolloutParticipant.java",
                     "reservation == RolloutNotes.Reservation.DURABLE",
                     "true"),
