@@ -9,6 +9,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -82,10 +83,20 @@ class NodeMetricsIT {
     @CsvSource({"zone=a, zone=b, 1", "zone=a, canary, 1", "zone=a, zone=a, 0"})
     void recordsAreCountedIfTheyCrossZones(String ownTag, String otherTag, int crossings) throws IOException {
         exchangeRecords(ownTag, otherTag);
-        assertThat((int) counter("rumor.cross.zone", "direction", "out") / RECORD_BYTES)
-                .isEqualTo(crossings);
-        assertThat((int) counter("rumor.cross.zone", "direction", "in") / RECORD_BYTES)
-                .isEqualTo(2 * crossings);
+        // On a slow machine, a node can request a record that is still in transit, and then gets it twice.
+        Map.of("out", 1, "in", 2)
+                .forEach((direction, records) -> await().untilAsserted(() -> {
+                    int transferred = (int) frameBytes(direction) / RECORD_BYTES;
+                    assertThat(transferred).isGreaterThanOrEqualTo(records);
+                    assertThat((int) counter("rumor.cross.zone", "direction", direction) / RECORD_BYTES)
+                            .isEqualTo(crossings * transferred);
+                }));
+    }
+
+    private double frameBytes(String direction) {
+        return registry.get("rumor.frame").tag("direction", direction).functionCounters().stream()
+                .mapToDouble(FunctionCounter::count)
+                .sum();
     }
 
     @Test

@@ -23,6 +23,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.DiskFault;
+import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.TestDisk;
@@ -36,6 +37,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +50,7 @@ class DiskProblemsTest {
     private final List<TcpHost> hosts = new ArrayList<>();
     private final AtomicInteger timesPaused = new AtomicInteger();
     private SlowStore store;
+    private UnaryOperator<Settings> adjust = UnaryOperator.identity();
 
     /// Services need a release, because they raise the cluster version.
     private String software = "test";
@@ -73,7 +76,10 @@ class DiskProblemsTest {
 
     @Test
     void aNodePausesReadingWhileItsStoreIsFarBehind() throws IOException {
+        // A pause ends after a part of the failure timeout, or when the disk hangs.
+        adjust = settings -> settings.withFailureTimeout(Timing.MAX_TIMEOUT);
         TcpHost slow = slowHost();
+        slow.post(() -> store.keepProgressing(slow::post));
         TcpHost fast = host(
                 "fast",
                 List.of(new Address("127.0.0.1", slow.address().getPort())),
@@ -304,7 +310,7 @@ class DiskProblemsTest {
                 bound -> {
                     List<String> addresses = List.of("127.0.0.1:" + bound.getPort());
                     return new ProtocolNode(
-                            Settings.of(name, "test", addresses, !seeds.isEmpty(), software),
+                            adjust.apply(Settings.of(name, "test", addresses, !seeds.isEmpty(), software)),
                             new SplittableRandom(name.hashCode()));
                 }));
         hosts.add(host);

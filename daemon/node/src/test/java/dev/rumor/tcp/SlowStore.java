@@ -12,6 +12,9 @@ import dev.rumor.storage.log.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -42,6 +45,16 @@ final class SlowStore implements Store {
         backlogBytes = 0;
         delayed.forEach(post);
         delayed.clear();
+    }
+
+    /// Confirms the oldest write every two seconds, so the disk never counts as hanging. The backlog remains.
+    void keepProgressing(Executor loop) {
+        if (!delayed.isEmpty()) {
+            post.accept(delayed.removeFirst());
+        }
+        if (!confirmsAtOnce) {
+            CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, loop).execute(() -> keepProgressing(loop));
+        }
     }
 
     void startDelaying() {
