@@ -129,7 +129,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        state   | entry store map history apply sync cluster usage rollout
+        state   | entry store deletions map history apply sync cluster usage rollout
         client.cli | common formats watch deploy
         host    | records watch keys
         storage | log keys legacy

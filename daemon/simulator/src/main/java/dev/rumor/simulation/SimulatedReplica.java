@@ -8,6 +8,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Replica;
@@ -73,6 +74,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
                 host.isTransient(),
                 simulation.hasSecurity(),
                 simulation.keptRemovals(),
+                !ClusterVersion.supportedBy(host.settings().software()).isBefore(ClusterVersion.V0_5),
                 true,
                 simulation.history(),
                 false);

@@ -21,6 +21,7 @@ import dev.rumor.state.apply.ReplicaInputs;
 import dev.rumor.state.apply.ReplicaOptions;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.apply.WriteLimits;
+import dev.rumor.state.cluster.AnnouncedRemoval;
 import dev.rumor.state.cluster.CatchUp;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.cluster.ClusterNotes;
@@ -29,6 +30,7 @@ import dev.rumor.state.cluster.Members;
 import dev.rumor.state.cluster.MemoryShortage;
 import dev.rumor.state.cluster.Retirement;
 import dev.rumor.state.cluster.ReturningValues;
+import dev.rumor.state.cluster.TombstoneRemoval;
 import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -71,7 +73,8 @@ public final class Replica {
     private final ReturningValues returning;
     private final Contact contact;
     private final MemoryShortage shortage;
-    private final TombstoneRetention tombstones;
+    private final TombstoneRetention retention;
+    private final AnnouncedRemoval announced;
     private final CatchUp catchUp;
     private final RolloutEngine rollouts;
 
@@ -88,6 +91,9 @@ public final class Replica {
         ClusterNotes notes = ClusterNotes.decodeOrNew(saved.notes().cluster());
         notes = saved.map().isComplete() ? notes : notes.with(ClusterNotes.Synchronised.LOST);
         map = new StateMap(saved.map().map());
+        if (!options.keepsDeletions()) {
+            map.keepNoDeletions();
+        }
         context = new ReplicaContext(options, inputs, conditions, map);
         context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         commits = new CommitPlanner(context);
@@ -100,7 +106,8 @@ public final class Replica {
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
-        tombstones = new TombstoneRetention(context, shortage, follower, records);
+        retention = new TombstoneRetention(context, shortage);
+        announced = new AnnouncedRemoval(context, retention, shortage, follower, records);
         catchUp = new CatchUp(context, follower, commits, contact, shortage);
         rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
     }
@@ -366,7 +373,7 @@ public final class Replica {
             catchUp.copier().cancel();
             publish(map.branchFound(branch), false);
         } else if (entry instanceof Member member) {
-            tombstones.stateUnwrittenKeys(member);
+            announced.stateUnwrittenKeys(member);
         }
         updateSoon();
     }
@@ -402,6 +409,9 @@ public final class Replica {
     /// @param areRecorded see [HistoryRecorder#changed]
     private void publish(List<StateEvent> events, boolean areRecorded) {
         records.finishApplied();
+        map.takeLateWrites()
+                .forEach(late -> context.warn(
+                        "the write " + late.id() + " may have restored the deleted key '" + late.key() + "'"));
         if (!events.isEmpty()) {
             if (events.stream().anyMatch(Retirement::changesChain)) {
                 updateSoon();
@@ -449,31 +459,17 @@ public final class Replica {
             records.repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
         }
         shortage.update(status, hasAllKeys);
-        status.members().forEach(each -> tombstones.stateUnwrittenKeys(each.member()));
+        status.members().forEach(each -> announced.stateUnwrittenKeys(each.member()));
+        TombstoneRemoval tombstones = AnnouncedRemoval.isUsedAt(status) ? announced : retention;
         if (phase().isTooSmall()) {
-            makeRoom(own);
-        } else if (context.may(Action.MAINTAIN) && !tombstones.keepsAll(status)) {
-            if (tombstones.mayAnnounce(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS))) {
-                records.announce(own);
+            tombstones.makeRoom(own);
+            if (shortage.tryAgain()) {
+                context.emit(new ReplicaEffect.Cleared());
             }
-            tombstones.removeOthers(status, context.nanos());
+        } else if (context.may(Action.MAINTAIN)) {
+            tombstones.update(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS));
         }
         commits.update();
-    }
-
-    /// The other members cannot remove a tombstone before this node has announced a later timestamp.
-    private void makeRoom(Origin own) {
-        if (shortage.isHeldElsewhere()) {
-            records.announceAlways();
-        } else if (acceptsWrites()) {
-            records.announce(own);
-        }
-        if (!phase().isUnloaded()) {
-            map.removeTombstones();
-        }
-        if (shortage.tryAgain()) {
-            context.emit(new ReplicaEffect.Cleared());
-        }
     }
 
     private void proceed() {

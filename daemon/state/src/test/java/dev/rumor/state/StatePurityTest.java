@@ -20,6 +20,8 @@ class StatePurityTest {
         assertThat(classes.contain(StateMap.class)).isTrue();
         Set<String> otherClasses = Set.of(
                 "java.nio.charset.Charset",
+                "java.security.MessageDigest",
+                "java.security.NoSuchAlgorithmException",
                 "java.nio.charset.StandardCharsets",
                 "java.util.concurrent.atomic.AtomicReference");
         PurityRules.of("dev\\.rumor\\.(state|protocol)(\\.\\w+)?", otherClasses).forEach(rule -> rule.check(classes));

@@ -21,6 +21,7 @@ import dev.rumor.state.map.UnsavedKeys;
 import dev.rumor.state.map.WriterState;
 import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
+import dev.rumor.state.sync.DeletionSync;
 import dev.rumor.state.sync.MapSync;
 import dev.rumor.state.sync.SyncMessage;
 import java.util.ArrayList;
@@ -127,20 +128,35 @@ public final class TestNode {
     }
 
     public static int sync(StateMap map, StateMap other, List<StateEvent> events) {
+        return sync(new MapSync(map, 7), other, events);
+    }
+
+    public static int sync(MapSync sync, StateMap other, List<StateEvent> events) {
         try {
-            MapSync sync = new MapSync(map, 7);
             int answers = 0;
-            SyncMessage.Request next = sync.start(SyncMessage.ProgressMode.ALWAYS);
-            while (next != null) {
-                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(next.encode());
-                SyncMessage answer = MapSync.answer(request, other);
-                next = sync.received((SyncMessage.Answer) SyncMessage.decode(answer.encode()), events);
-                answers++;
+            for (SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; answers++) {
+                next = exchange(sync, next, other, events);
             }
             return answers;
         } catch (InvalidStateException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /// Passes a request and its answer through their encodings, and returns the next request.
+    public static SyncMessage exchange(MapSync sync, SyncMessage request, StateMap other, List<StateEvent> events)
+            throws InvalidStateException {
+        SyncMessage answer = SyncMessage.decode(answer(request.encode(), other).encode());
+        return answer instanceof SyncMessage.DeletionsAnswer deletions
+                ? sync.received(deletions, events)
+                : sync.received((SyncMessage.Answer) answer, events);
+    }
+
+    public static SyncMessage answer(byte[] request, StateMap map) throws InvalidStateException {
+        SyncMessage decoded = SyncMessage.decode(request);
+        return decoded instanceof SyncMessage.DeletionsRequest deletions
+                ? DeletionSync.answer(deletions, map.deletions())
+                : MapSync.answer((SyncMessage.Request) decoded, map);
     }
 
     /// Returns null if the key does not exist.

@@ -137,9 +137,9 @@ class UndecodableRecordTest {
     void the_newer_member_loses_no_key_when_it_compares_the_maps() throws InvalidStateException {
         receiveRecords();
         MapSync sync = new MapSync(newerMap, 1);
-        SyncMessage.Request next = sync.start(SyncMessage.ProgressMode.ALWAYS);
+        SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS);
         while (next != null) {
-            next = sync.received(MapSync.answer(next, replica.map()), new ArrayList<>());
+            next = TestNode.exchange(sync, next, replica.map(), new ArrayList<>());
         }
         assertThat(keys(newerMap)).containsExactly("after", "before", "unknown");
     }

@@ -105,6 +105,7 @@ final class ReplicaHost implements ReplicaInputs {
                 options.isTransient(),
                 node.isSecure(),
                 Removal.MAX_KEPT,
+                true,
                 history.directory().isPresent(),
                 history.limits(),
                 history.logsChanges());

@@ -216,7 +216,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node deletes the keys that another member has not received yet",
                     10,
                     "state/map/StateMap.java",
-                    "&& other.mayHaveRemoved(own.version())) {",
+                    "&& other.mayHaveForgotten(own.version())) {",
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-/// Each single fault in each of 48 kinds of cluster.
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/// Each single fault in each of 48 kinds of cluster.
 @Tag("slow")
 class SingleFaultsIT {
 

@@ -78,8 +78,8 @@ public final class LocalWrites {
                     return new Preparation.ConditionFailed(draft.key(), current);
                 }
             }
-            Change change =
-                    new Change(draft.key(), draft.value(), draft.lifetime(), map.received(entry), draft.attributes());
+            Change change = new Change(
+                    draft.key(), draft.value(), draft.lifetime(), map.received(draft.key(), entry), draft.attributes());
             if (changes.put(draft.key(), change) != null) {
                 return new Preparation.Rejected(Kind.INVALID, "the key '" + draft.key() + "' occurs twice");
             }

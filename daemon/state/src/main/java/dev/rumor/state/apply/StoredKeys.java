@@ -61,7 +61,7 @@ public final class StoredKeys {
         return salvaging(() -> {
             Saved saved = new Saved(new StoredMap(store).load(maxMemory), notes(store));
             if (!saved.map().isComplete()) {
-                List.of(Table.ENTRIES, Table.ORIGINS).forEach(store::verify);
+                List.of(Table.ENTRIES, Table.ORIGINS, Table.NOTES).forEach(store::verify);
                 warnings.accept("the store has lost keys; the node is not ready until it has them again");
             }
             savedProgress = saved.map().map().progress();

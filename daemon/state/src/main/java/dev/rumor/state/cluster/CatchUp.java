@@ -12,6 +12,7 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.sync.Copier;
 import dev.rumor.state.sync.CopyVerifier;
+import dev.rumor.state.sync.DeletionSync;
 import dev.rumor.state.sync.MapSync;
 import dev.rumor.state.sync.SyncMessage;
 import dev.rumor.state.sync.SyncMessage.ProgressMode;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Decides when the replica copies the map of another member: after it has joined, and for records that are not in
 /// the log any more. From time to time, it also compares the maps, because rare events can make them differ, such
-/// as a tombstone that was removed before a new member was known.
+/// as a record that is damaged on all disks.
 @NullMarked
 public final class CatchUp {
 
@@ -153,6 +154,17 @@ public final class CatchUp {
                         copied(false);
                     }
                 }
+                case SyncMessage.DeletionsRequest request ->
+                    context.send(
+                            link,
+                            DeletionSync.answer(request, context.map().deletions())
+                                    .encode());
+                case SyncMessage.DeletionsAnswer answer -> {
+                    if (copier.received(link, answer, events)) {
+                        contact.copiedFrom(link);
+                        copied(false);
+                    }
+                }
                 case SyncMessage.NotReady refusal -> {
                     contact.received(link, refusal);
                     copier.received(link, refusal);
@@ -225,10 +237,10 @@ public final class CatchUp {
                     context.nanos() + COMPARE_NANOS - (context.options().verifiesCopies() ? jitter : 0);
             copier.restartInAnotherOrder();
             verifier.reset();
-            if (copier.start(ProgressMode.IF_DIFFERENT)) {
+            if (copier.start(ProgressMode.IF_DIFFERENT, true)) {
                 context.map().comparisonStarted();
             }
-        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
+        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS, true)) {
             verifier.reset();
         }
     }
@@ -245,7 +257,7 @@ public final class CatchUp {
             return;
         }
         unconfirmedSince = hasLinks() || lacksRecords ? Math.min(unconfirmedSince, now) : Long.MAX_VALUE;
-        if (copier.start(ProgressMode.ALWAYS)) {
+        if (copier.start(ProgressMode.ALWAYS, false)) {
             return;
         }
         if (lacksValues() && verifier.answers() > 0 || verifier.hasSources()) {

@@ -172,7 +172,7 @@ public final class ReturningValues {
         if (notice != null) {
             context.map().whileUpValues(own).stream()
                     .filter(entry -> entry.version().compareTo(notice.version()) < 0)
-                    .forEach(entry -> drafts.add(Draft.repeat(entry)));
+                    .forEach(entry -> drafts.add(Draft.repeat(entry, status.clusterVersion())));
         }
         return drafts;
     }
@@ -205,7 +205,7 @@ public final class ReturningValues {
                 .filter(origin -> !origin.equals(own))
                 .flatMap(origin -> context.map().whileUpValues(origin).stream())
                 .filter(this::returns)
-                .map(Draft::repeat)
+                .map(entry -> Draft.repeat(entry, context.status().clusterVersion()))
                 .toList();
     }
 }

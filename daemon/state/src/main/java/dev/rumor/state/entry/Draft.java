@@ -1,5 +1,7 @@
 package dev.rumor.state.entry;
 
+import dev.rumor.protocol.version.ClusterVersion;
+
 /// A change that a client requests.
 ///
 /// @param value the new value; null to delete the key
@@ -15,8 +17,18 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
     }
 
     /// Writes the value of this entry again, or deletes its key again.
-    public static Draft repeat(KeyEntry entry) {
-        return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes());
+    public static Draft repeat(KeyEntry entry, ClusterVersion version) {
+        return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes())
+                .inPlaceOf(Rank.of(entry), version);
+    }
+
+    /// Lets a repeated write keep the rank of the original, so that it loses against a later write or deletion that has
+    /// not arrived yet. An owned entry has no other writer.
+    public Draft inPlaceOf(Rank original, ClusterVersion version) {
+        Attributes ranked = attributes.withRank(original);
+        boolean isPossible = !version.isBefore(ClusterVersion.V0_5)
+                && ranked.findProblemWith(Attributes.NONE).isEmpty();
+        return isPossible && !SystemKeys.isOwned(key) ? with(ranked) : this;
     }
 
     public static Draft put(String key, byte[] value) {

@@ -170,12 +170,18 @@ public record KeyEntry(
                 key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids), attributes);
     }
 
-    /// Another map has deleted the key, and has removed the tombstone, so it had received all older writes. A hash
-    /// ignores whether a value has ended, so the next map finds the deletion only if the writes differ.
-    public KeyEntry toCopiedDeletion() {
+    /// The key was deleted at this timestamp or later, and that tombstone was removed. A hash ignores whether a value
+    /// has ended, so the next map finds the deletion only if the writes differ.
+    public KeyEntry deletedAt(long timestamp) {
         return isTombstone()
                 ? this
-                : with(writes.merge(new Writes(version.timestamp(), List.of()))).toTombstone();
+                : with(writes.merge(new Writes(Math.max(timestamp, timestamp()), List.of())))
+                        .toTombstone();
+    }
+
+    /// Whether this is a result of [#deletedAt].
+    public boolean isCopiedDeletion() {
+        return isTombstone() && writes.upTo() >= timestamp();
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.

@@ -1,6 +1,7 @@
 package dev.rumor.state.map;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
@@ -72,6 +73,17 @@ final class Conflicts {
         if (kept != null) {
             WriteVersion lost = conflict.lost().version();
             put(new Earlier(kept.key(), kept.entry(), kept.reported().with(lost)));
+        }
+    }
+
+    /// A deletion has won against a write that its map had not applied. A tombstone waits for the writes that its
+    /// writer
+    /// has seen, so both were concurrent.
+    static void deleted(@Nullable KeyEntry known, KeyEntry lost, Deletion deletion, List<StateEvent> events) {
+        boolean wasSeen = known != null && new Writes(0, known.writes().newest()).covers(lost.version());
+        boolean hasEnded = deletion.isEndOf(lost) && !lost.lifetime().isPermanent();
+        if (!wasSeen && !hasEnded) {
+            events.add(new StateEvent.Conflict(lost, deletion.describe(lost.key())));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.state.map;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
@@ -10,23 +11,47 @@ import java.util.TreeMap;
 /// What a map has received from all origins.
 ///
 /// @param removedTimestamp the highest timestamp of a tombstone that was removed, or 0
+/// @param horizon at most `removedTimestamp`
 public record MapProgress(
         SortedMap<Origin, OriginProgress> origins,
         long removedTimestamp,
         ForgottenOrigins forgotten,
-        LostRecords lost) {
+        LostRecords lost,
+        Horizon horizon) {
+
+    public MapProgress {
+        horizon = horizon.min(Horizon.at(removedTimestamp));
+    }
+
+    /// For a map that keeps nothing of a removed tombstone, like those of the releases before 0.5.
+    public MapProgress(
+            SortedMap<Origin, OriginProgress> origins,
+            long removedTimestamp,
+            ForgottenOrigins forgotten,
+            LostRecords lost) {
+        this(origins, removedTimestamp, forgotten, lost, Horizon.at(removedTimestamp));
+    }
+
+    /// Whether the map has [dev.rumor.state.deletions.Deletions] after its horizon.
+    public boolean hasDeletions() {
+        return horizon.deleted() < removedTimestamp;
+    }
+
+    public MapProgress with(Horizon newHorizon) {
+        return new MapProgress(origins, removedTimestamp, forgotten, lost, newHorizon);
+    }
 
     public boolean includes(WriteVersion write) {
         return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
     }
 
-    /// Whether the map can have applied this write, and then have removed the tombstone of its key.
-    public boolean mayHaveRemoved(WriteVersion write) {
-        return includes(write) && write.timestamp() <= removedTimestamp && !lost.contains(write.id());
+    /// Whether the map can have applied this write, and then have forgotten the deletion of its key.
+    public boolean mayHaveForgotten(WriteVersion write) {
+        return includes(write) && write.timestamp() <= horizon.any() && !lost.contains(write.id());
     }
 
     public MapProgress with(LostRecords newLost) {
-        return new MapProgress(origins, removedTimestamp, forgotten, newLost);
+        return new MapProgress(origins, removedTimestamp, forgotten, newLost, horizon);
     }
 
     public OriginProgress of(Origin origin) {
@@ -38,7 +63,12 @@ public record MapProgress(
         TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
         merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
                 0, 0, Math.min(each.number(), later.of(origin).removed()))));
-        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp), forgotten, lost);
+        return new MapProgress(
+                merged,
+                Math.max(removedTimestamp, later.removedTimestamp),
+                forgotten,
+                lost,
+                horizon.max(later.horizon));
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.

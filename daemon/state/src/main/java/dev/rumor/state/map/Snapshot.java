@@ -1,6 +1,7 @@
 package dev.rumor.state.map;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;
@@ -19,6 +20,7 @@ public final class Snapshot {
     private final ProgressTable origins;
     private final long removedTimestamp;
     private final Entries entries;
+    private final Deletions deletions;
     private final UnloggedChanges unlogged;
     private final RetiredOrigins retired;
 
@@ -32,6 +34,7 @@ public final class Snapshot {
             ProgressTable origins,
             long removedTimestamp,
             Entries entries,
+            Deletions deletions,
             UnloggedChanges unlogged,
             ViewSummary view,
             StateRecordId lastChange,
@@ -40,6 +43,7 @@ public final class Snapshot {
         this.origins = origins;
         this.removedTimestamp = removedTimestamp;
         this.entries = entries;
+        this.deletions = deletions;
         this.unlogged = unlogged;
         this.view = view;
         this.lastChange = lastChange;
@@ -54,7 +58,8 @@ public final class Snapshot {
     }
 
     public MapProgress progress() {
-        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost);
+        return new MapProgress(
+                origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost, deletions.horizon());
     }
 
     public long removedTimestamp() {
@@ -63,6 +68,10 @@ public final class Snapshot {
 
     public Entries entries() {
         return entries;
+    }
+
+    public Deletions deletions() {
+        return deletions;
     }
 
     // --- reading, on any thread

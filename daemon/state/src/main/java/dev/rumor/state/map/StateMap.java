@@ -4,6 +4,10 @@ import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.deletions.Deletion;
+import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.Format;
@@ -16,7 +20,9 @@ import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +47,10 @@ public final class StateMap implements CopyTarget {
     public static final String REPAIR_NOTICE = SystemKeys.of("repaired");
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
+    /// What remains of the removed tombstones.
+    private Deletions deletions = Deletions.NONE;
+
+    private boolean keepsDeletions = true;
     private EntryIndex index = new EntryIndex();
     private final ProgressTable progress = new ProgressTable(new TreeMap<>(), ForgottenOrigins.NONE);
     private final LifetimeRules lifetimes = new LifetimeRules();
@@ -73,6 +83,9 @@ public final class StateMap implements CopyTarget {
 
     private boolean hasPassedDeletions;
 
+    /// See [#takeLateWrites].
+    private List<KeyEntry> lateWrites = new ArrayList<>();
+
     public StateMap() {
         unlogged = new UnloggedChanges();
     }
@@ -95,7 +108,14 @@ public final class StateMap implements CopyTarget {
         }
         applied.origins().forEach(this::advance);
         progress.merge(applied.forgotten());
-        removedTimestamp = applied.removedTimestamp();
+        deletions = saved.deletions();
+        removedTimestamp = Math.max(applied.removedTimestamp(), deletions.newest());
+    }
+
+    /// Lets the map keep nothing of a removed tombstone. Simulations use this for the releases before 0.5.
+    public void keepNoDeletions() {
+        keepsDeletions = false;
+        setDeletions(Deletions.NONE.with(Horizon.at(removedTimestamp)));
     }
 
     // --- for all threads
@@ -174,8 +194,11 @@ public final class StateMap implements CopyTarget {
     private boolean lacks(KeyEntry written) {
         WriteVersion write = written.version();
         KeyEntry known = find(written.key());
+        if (deletionOf(written) != null) {
+            return known != null && !known.isTombstone() && written.compareOrder(known) > 0;
+        }
         if (isAtMostOlderTombstone(known, written)) {
-            return !mayHaveRemoved(written) || lifetimes.isReturning(written) || isAfterProgress(written);
+            return !mayHaveForgotten(written) || lifetimes.isReturning(written) || isAfterProgress(written);
         }
         if (known.version().isSameWrite(write)) {
             return known.isTombstone() && lifetimes.isReturning(written);
@@ -198,15 +221,22 @@ public final class StateMap implements CopyTarget {
         return known == null || known.isTombstone() && known.timestamp() < other.timestamp();
     }
 
-    /// Whether a deletion can be the reason why the map lacks this entry of an applied record.
-    private boolean mayHaveRemoved(KeyEntry entry) {
-        return entry.timestamp() <= removedTimestamp && (entry.isTombstone() || !unlogged.lost.contains(entry.id()));
+    /// The known deletion that wins against this entry, or null.
+    private Deletion deletionOf(KeyEntry entry) {
+        Deletion deletion = deletions.covering(entry);
+        return deletion != null && deletion.isEndOf(entry) && lifetimes.isReturning(entry) ? null : deletion;
+    }
+
+    /// Whether a forgotten deletion can be the reason why the map lacks this entry of an applied record.
+    private boolean mayHaveForgotten(KeyEntry entry) {
+        return entry.timestamp() <= deletions.horizon().any()
+                && (entry.isTombstone() || !unlogged.lost.contains(entry.id()));
     }
 
     /// Whether the write becomes the value of its key, although the map may have forgotten a newer deletion.
     private boolean isLate(KeyEntry known, KeyEntry written) {
         return !written.isTombstone()
-                && written.timestamp() <= removedTimestamp
+                && written.timestamp() <= deletions.horizon().any()
                 && (known == null
                         || known.timestamp() < written.timestamp()
                                 && (known.isTombstone() || unlogged.late.contains(known)));
@@ -218,7 +248,7 @@ public final class StateMap implements CopyTarget {
                 && unlogged.late.contains(known)
                 && isLate(known, newer)
                 && progress.includes(newer.version())
-                && mayHaveRemoved(newer)
+                && mayHaveForgotten(newer)
                 && !lifetimes.isReturning(newer);
     }
 
@@ -271,6 +301,16 @@ public final class StateMap implements CopyTarget {
         return taken;
     }
 
+    /// The writes since the last call that may have restored a deleted key, because they precede the horizon.
+    public List<KeyEntry> takeLateWrites() {
+        if (lateWrites.isEmpty()) {
+            return List.of();
+        }
+        List<KeyEntry> taken = lateWrites;
+        lateWrites = new ArrayList<>();
+        return taken;
+    }
+
     public UnsavedKeys unsavedKeys() {
         return unsaved;
     }
@@ -307,6 +347,7 @@ public final class StateMap implements CopyTarget {
     }
 
     /// The number of the last applied record of this origin, or 0.
+    @Override
     public long applied(Origin origin) {
         return progress.of(origin).number();
     }
@@ -321,7 +362,7 @@ public final class StateMap implements CopyTarget {
         return new TreeMap<>(progress.numbers());
     }
 
-    /// The map does not know all deletions up to this timestamp any more.
+    /// The highest timestamp of a tombstone that this map or one of its sources has removed, or 0.
     public long removedTimestamp() {
         return removedTimestamp;
     }
@@ -338,6 +379,17 @@ public final class StateMap implements CopyTarget {
         return entries.get();
     }
 
+    @Override
+    public Deletions deletions() {
+        return deletions;
+    }
+
+    private void setDeletions(Deletions next) {
+        unsaved.addBuckets(next.differencesFrom(deletions));
+        deletions = next;
+        removedTimestamp = Math.max(removedTimestamp, next.newest());
+    }
+
     /// Collects the changes of several entries, and makes them visible at the same time.
     private final class Update {
 
@@ -351,8 +403,22 @@ public final class StateMap implements CopyTarget {
             }
             latestTimestamp = Math.max(latestTimestamp, written.timestamp());
             KeyEntry known = changed.get(written.key());
+            Deletion deletion = written.isTombstone() ? null : deletionOf(written);
+            if (deletion != null) {
+                if (!progress.includes(written.version())) {
+                    Conflicts.deleted(known, written, deletion, events);
+                }
+                if (known != null) {
+                    replace(known, known.merge(written.deletedAt(deletion.timestamp())));
+                }
+                return;
+            }
             if (isLate(known, written)) {
                 unlogged.late = unlogged.late.with(written);
+                if (written.timestamp() <= deletions.horizon().deleted()
+                        && lifetimes.apply(written).isForClients()) {
+                    lateWrites.add(written);
+                }
             }
             if (known == null) {
                 replace(null, written);
@@ -378,6 +444,9 @@ public final class StateMap implements CopyTarget {
             }
             write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());
+            if (after == null) {
+                return;
+            }
             boolean isNew = (before == null || before.isTombstone()) && !after.isTombstone()
                     || before != null && !before.version().equals(after.version());
             if (!progress.includes(after.version())) {
@@ -385,6 +454,12 @@ public final class StateMap implements CopyTarget {
             } else if (isNew) {
                 unlogged.repaired(after, latestTimestamp());
                 hasMissedValue |= after.isForClients() && after.lifetime().isPermanent();
+            }
+        }
+
+        void deleteMissing(KeyEntry own) {
+            if (!lifetimes.isReturning(own)) {
+                replace(own, own.deletedAt(own.timestamp()));
             }
         }
 
@@ -509,33 +584,34 @@ public final class StateMap implements CopyTarget {
         reportedTimestamp = Math.max(reportedTimestamp, Math.min(timestamp, Math.max(1, latestTimestamp)));
     }
 
-    /// Removes the tombstones that are not needed any more, because no older write can arrive.
+    /// No known writer can send a write before this timestamp any more.
     ///
     /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
     /// removed members, until all members have received the same records of them.
-    public void removeTombstones() {
-        removeTombstones(0, 0, 0, any -> true);
+    ///
+    /// @param announced the timestamp up to which the map has all writes of an origin
+    public long completeTimestamp(ToLongFunction<Origin> announced) {
+        return lifetimes.completeTimestamp(announced);
     }
 
+    /// Removes the tombstones for which no older write of a known writer can arrive.
+    public void removeTombstones() {
+        removeTombstones(0, 0, 0, any -> true, completeTimestamp(this::timestamp));
+    }
+
+    /// Replaces tombstones with [Deletions].
+    ///
     /// @param nanos monotonic time
     /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
     /// @param keepCount how many of the newest tombstones remain even after that time
     /// @param isRemovable a further condition
-    public void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
-        removeTombstones(nanos, keepNanos, keepCount, isRemovable, this::timestamp);
-    }
-
-    /// @param announced the timestamp up to which the map has all writes of an origin
+    /// @param keepFrom the tombstones from this timestamp on remain
     public void removeTombstones(
-            long nanos,
-            long keepNanos,
-            int keepCount,
-            Predicate<KeyEntry> isRemovable,
-            ToLongFunction<Origin> announced) {
-        long complete = lifetimes.completeTimestamp(announced);
+            long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable, long keepFrom) {
         // If another member has removed newer tombstones, the older ones would make each comparison differ.
-        long before = Math.min(complete, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
+        long before = Math.min(keepFrom, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
         Update update = new Update();
+        List<KeyEntry> certain = new ArrayList<>();
         for (String key : index.removableTombstones(before, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             if (!isRemovable.test(tombstone)) {
@@ -549,16 +625,22 @@ public final class StateMap implements CopyTarget {
             removedTimestamp = Math.max(removedTimestamp, tombstone.timestamp());
             unlogged.tombstoneRemoved(tombstone, lifetimes.time().nowMillis(), lifetimes.isRemoved(tombstone.writer()));
             update.remove(tombstone);
+            // Before the horizon, a comparison only guesses a deletion, and a later one can correct this.
+            if (!tombstone.isCopiedDeletion()
+                    || tombstone.timestamp() > deletions.horizon().any()) {
+                certain.add(tombstone);
+            }
         }
+        setDeletions(keepsDeletions ? deletions.withTombstones(certain) : deletions.with(Horizon.at(removedTimestamp)));
         update.publish();
     }
 
-    /// The writes of a key that this node has received. When it removed a tombstone, it had received all older
-    /// writes of all keys.
+    /// The writes of a key that this node has received. A removed tombstone counts for all older writes of its key.
     ///
     /// @param entry the stored entry of the key, or null if the key has no entry
-    public Writes received(KeyEntry entry) {
-        Writes removed = new Writes(removedTimestamp, List.of());
+    public Writes received(String key, KeyEntry entry) {
+        long deleted = entry == null || entry.isTombstone() ? deletions.timestampOf(key) : 0;
+        Writes removed = new Writes(Math.max(deleted, deletions.horizon().deleted()), List.of());
         return entry == null ? removed : entry.writes().merge(removed);
     }
 
@@ -570,6 +652,7 @@ public final class StateMap implements CopyTarget {
                 progress.copy(),
                 removedTimestamp,
                 entries.get(),
+                deletions,
                 unlogged.copy(),
                 index.summary(latestTimestamp()),
                 lastChange,
@@ -577,15 +660,14 @@ public final class StateMap implements CopyTarget {
     }
 
     public MapProgress progress() {
-        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost);
+        return new MapProgress(
+                progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost, deletions.horizon());
     }
 
     /// Merges a range of another map, see [MapSync].
     ///
-    /// An entry that exists in only one map was either deleted in the other one, or has not arrived there yet.
-    /// The progress shows which. Without this rule, deleted keys would return. A map that has given up missing
-    /// records also lacks their entries, so a key counts as deleted only if the map has removed a tombstone that is
-    /// not older.
+    /// After the horizon, only a tombstone or a [Deletion] deletes a key. Before it, the progress has to show
+    /// whether an entry that exists in only one map was deleted in the other one, or has not arrived there yet.
     ///
     /// @param other what the other map had applied before it sent this range
     @Override
@@ -594,8 +676,8 @@ public final class StateMap implements CopyTarget {
         content.forEach(entry -> theirs.add(entry.key()));
         Update update = new Update();
         for (KeyEntry own : update.changed.list(from, to)) {
-            if (!theirs.contains(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                update.replace(own, own.toCopiedDeletion());
+            if (!theirs.contains(own.key()) && other.mayHaveForgotten(own.version())) {
+                update.deleteMissing(own);
             }
         }
         for (KeyEntry entry : content) {
@@ -603,13 +685,35 @@ public final class StateMap implements CopyTarget {
             KeyEntry own = update.changed.get(entry.key());
             if (!isAtMostOlderTombstone(own, entry)
                     || !progress.includes(entry.version()) && (!entry.isTombstone() || other.includes(entry.version()))
-                    || !mayHaveRemoved(entry)) {
+                    || !mayHaveForgotten(entry) && deletionOf(entry) == null) {
                 update.copy(entry);
-            } else if (entry.isTombstone()) {
-                // This map has removed the tombstone, and the other one still waits for a later timestamp.
-                removedTimestamp = Math.max(removedTimestamp, entry.timestamp());
             }
         }
+        return update.publish();
+    }
+
+    @Override
+    public List<StateEvent> mergeDeletions(
+            Map<Integer, Bucket> buckets, Collection<String> doubted, MapProgress other) {
+        setDeletions(deletions.union(Deletions.NONE.replacing(buckets)));
+        Update update = new Update();
+        for (String key : doubted) {
+            KeyEntry own = update.changed.get(key);
+            Deletion deletion = own == null || own.isTombstone() ? null : deletionOf(own);
+            if (deletion != null) {
+                if (!other.includes(own.version())) {
+                    Conflicts.deleted(null, own, deletion, update.events);
+                }
+                update.replace(own, own.deletedAt(deletion.timestamp()));
+            }
+        }
+        return update.publish();
+    }
+
+    /// Deletes the values that two other maps have applied and lack, see [MapAgreement].
+    public List<StateEvent> deleteMissing(List<KeyEntry> missing) {
+        Update update = new Update();
+        missing.forEach(each -> update.deleteMissing(update.changed.get(each.key())));
         return update.publish();
     }
 
@@ -656,6 +760,7 @@ public final class StateMap implements CopyTarget {
         }
         hasCopiedDeletion = false;
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
+        setDeletions(deletions.with(keepsDeletions ? other.horizon() : Horizon.at(removedTimestamp)));
     }
 
     /// The log of an origin has two continuations. A watcher that has come from another node can have the values of
@@ -690,6 +795,16 @@ public final class StateMap implements CopyTarget {
 
     public boolean hasApplied(Writes writes) {
         return writes.newest().stream().allMatch(progress::includes);
+    }
+
+    /// Whether no write that this tombstone has replaced can still arrive. Without the tombstone, such a write would
+    /// look like a concurrent one.
+    public boolean hasPredecessorsOf(KeyEntry tombstone) {
+        long upTo = tombstone.writes().upTo();
+        return hasApplied(tombstone.writes())
+                && (upTo <= deletions.horizon().deleted()
+                        || tombstone.isCopiedDeletion()
+                        || upTo <= deletions.timestampOf(tombstone.key()));
     }
 
     public boolean hasLostRecords() {

@@ -4,6 +4,8 @@ import static dev.rumor.state.store.StoreException.decode;
 
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.StoredDeletions;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Entries;
@@ -17,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +57,9 @@ public final class StoredMap {
     private long memory;
     private long derivedMemory;
 
+    /// Those that [#read] has found.
+    private Deletions deletions = Deletions.NONE;
+
     public StoredMap(RowStore rows) {
         this.rows = rows;
     }
@@ -74,6 +81,11 @@ public final class StoredMap {
         hash = entries.hash();
         MapProgress progress = map.progress();
         write(new Head(progress, map.unlogged().encode(progress)), unsaved.areAll() ? Head.EMPTY.progress() : saved);
+        Set<Integer> buckets = new TreeSet<>(unsaved.buckets());
+        if (unsaved.areAll()) {
+            buckets.addAll(map.deletions().buckets().keySet());
+        }
+        new StoredDeletions(rows).write(map.deletions(), buckets, map.removedTimestamp());
     }
 
     /// Begins another map, which [#add] and [#finish] write without holding it in memory.
@@ -89,8 +101,12 @@ public final class StoredMap {
         count(entry);
     }
 
+    /// Keeps the deletions that the store has.
     public void finish(Head head) {
         write(head, Head.EMPTY.progress());
+        StoredDeletions stored = new StoredDeletions(rows);
+        MapProgress progress = head.progress();
+        stored.write(stored.load(0).deletions().with(progress.horizon()), List.of(), progress.removedTimestamp());
     }
 
     private void count(KeyEntry entry) {
@@ -172,12 +188,19 @@ public final class StoredMap {
         return entries;
     }
 
-    private static Snapshot snapshot(Head head, Entries entries) {
+    private Snapshot snapshot(Head head, Entries entries) {
         MapProgress progress = head.progress();
         UnloggedChanges unlogged = decode(() -> UnloggedChanges.decode(head.unlogged(), progress));
         ProgressTable origins = new ProgressTable(progress.origins(), progress.forgotten());
         return new Snapshot(
-                origins, progress.removedTimestamp(), entries, unlogged, null, null, RetiredOrigins.NONE.in(entries));
+                origins,
+                progress.removedTimestamp(),
+                entries,
+                deletions,
+                unlogged,
+                null,
+                null,
+                RetiredOrigins.NONE.in(entries));
     }
 
     /// Visits the entries in their order. The result is empty if the rows do not match their summary.
@@ -194,7 +217,12 @@ public final class StoredMap {
             return true;
         });
         byte[] summary = rows.get(Table.ENTRIES, RowStore.SUMMARY);
-        return summary == null ? Optional.empty() : decode(() -> readHead(new Decoder(summary)));
+        Optional<Head> head = summary == null ? Optional.empty() : decode(() -> readHead(new Decoder(summary)));
+        StoredDeletions.Loaded loaded = new StoredDeletions(rows)
+                .load(head.orElse(Head.EMPTY).progress().removedTimestamp());
+        deletions = loaded.deletions();
+        return head.filter(_ -> loaded.isComplete())
+                .map(found -> new Head(found.progress().with(deletions.horizon()), found.unlogged()));
     }
 
     private Optional<Head> readHead(Decoder summary) throws InvalidStateException {

@@ -1,10 +1,11 @@
 package dev.rumor.state.map;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// The keys whose entries have changed since the last commit began.
+/// The keys and the buckets of deletions that have changed since the last commit began.
 @NullMarked
 public final class UnsavedKeys {
 
@@ -12,6 +13,7 @@ public final class UnsavedKeys {
     private static final int KEY_BYTES = 256;
 
     private final Set<String> keys = new TreeSet<>();
+    private final Set<Integer> buckets = new TreeSet<>();
     private boolean areAll;
     private long memory;
 
@@ -28,6 +30,14 @@ public final class UnsavedKeys {
         }
     }
 
+    void addBuckets(List<Integer> indexes) {
+        buckets.addAll(indexes);
+    }
+
+    Set<Integer> buckets() {
+        return buckets;
+    }
+
     void cleared(long mapMemory) {
         memory += mapMemory;
         areAll = true;
@@ -37,13 +47,14 @@ public final class UnsavedKeys {
     /// Adds later changes. Keys that come and go must not make the set larger than the map.
     public void addAll(UnsavedKeys later, int mapSize) {
         keys.addAll(later.keys);
+        buckets.addAll(later.buckets);
         if (areAll || later.areAll || keys.size() > 2L * mapSize + 1_000) {
             cleared(0);
         }
     }
 
     public boolean isEmpty() {
-        return keys.isEmpty() && !areAll;
+        return keys.isEmpty() && buckets.isEmpty() && !areAll;
     }
 
     /// An upper limit for the size of the next commit, and for the replaced entries that the current one retains.

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Draft;
@@ -335,6 +336,9 @@ final class Rollout {
     Base base(RolloutDefinition.Item item) {
         KeyEntry base = item.base();
         KeyEntry current = map.find(item.key());
+        if ((current == null || current.isTombstone()) && isDeletedSince(base)) {
+            return Base.REPLACED;
+        }
         if (current == null) {
             return base.isTombstone() ? Base.SAME : map.hasApplied(base.version()) ? Base.REPLACED : Base.OLDER;
         }
@@ -352,6 +356,12 @@ final class Rollout {
                         && !each.equals(current.version())
                         && !map.hasApplied(each));
         return Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite ? Base.UNDECIDED : Base.REPLACED;
+    }
+
+    /// Whether a plain write has deleted the key after this entry, and its tombstone was removed.
+    private boolean isDeletedSince(KeyEntry base) {
+        Deletion deletion = map.deletions().covering(base);
+        return deletion != null && deletion.rankTimestamp() > Rank.of(base).timestamp();
     }
 
     /// Whether an earlier write or a rival has won against the final write. A copy of a map reports no conflict.

@@ -1,6 +1,7 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
@@ -119,9 +120,14 @@ final class RolloutIndex {
         return (end == null ? rollout.entry : end).version();
     }
 
-    /// An entry can also arrive before its definition. All writes before a removed tombstone have arrived.
+    /// An entry can also arrive before its definition.
     private boolean isOrphan(KeyEntry entry) {
-        KeyEntry definition = context.map().find(RolloutKeys.definition(RolloutKeys.idOf(entry.key())));
-        return definition == null ? entry.timestamp() <= context.map().removedTimestamp() : definition.isTombstone();
+        String key = RolloutKeys.definition(RolloutKeys.idOf(entry.key()));
+        KeyEntry definition = context.map().find(key);
+        Deletions deletions = context.map().deletions();
+        return definition == null
+                ? deletions.find(key) != null
+                        || entry.timestamp() <= deletions.horizon().deleted()
+                : definition.isTombstone();
     }
 }

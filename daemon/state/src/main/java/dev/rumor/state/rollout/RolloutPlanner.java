@@ -2,6 +2,7 @@ package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -116,8 +117,12 @@ final class RolloutPlanner {
         String problem = Change.findProblem(draft.key());
         require(problem.isEmpty(), problem);
         KeyEntry base = map.find(draft.key());
-        if (base == null) { // other members can still have a tombstone that this map has removed
-            WriteVersion removed = new WriteVersion(map.removedTimestamp(), new StateRecordId(own, 0));
+        Deletions deletions = map.deletions();
+        if (base == null || base.isTombstone() && deletions.covers(base)) {
+            // The final write must follow a deletion that this map has forgotten, and other members still know.
+            long deleted = Math.max(
+                    deletions.timestampOf(draft.key()), deletions.horizon().any());
+            WriteVersion removed = new WriteVersion(deleted, new StateRecordId(own, 0));
             base = new KeyEntry(draft.key(), removed, 0, null, Lifetime.PERMANENT, false, Writes.NONE, Attributes.NONE);
         }
         require(

@@ -50,6 +50,7 @@ public final class Copier {
     private ReportedMap reported;
 
     private long reportedBytes;
+    private long deletionBytes;
     private long startedAt;
     private long source;
     private long deadline;
@@ -93,7 +94,9 @@ public final class Copier {
     }
 
     /// Copies from the next member. Returns false if all members were asked.
-    public boolean start(ProgressMode mode) {
+    ///
+    /// @param isRoutine see [MapSync]
+    public boolean start(ProgressMode mode, boolean isRoutine) {
         NavigableMap<Long, String> links = context.links();
         Long next = Stream.concat(links.tailMap(source, false).keySet().stream(), links.keySet().stream())
                 .filter(link -> !asked.contains(link))
@@ -108,16 +111,17 @@ public final class Copier {
                 context.options().verifiesCopies() && context.status().members().size() > 2;
         reported = needsConfirmation ? new ReportedMap(links.get(source), context.map()) : null;
         if (reported != null && verifier.previous() != null) {
-            reported.shareWith(verifier.previous().entries());
+            reported.shareWith(verifier.previous());
         }
         reportedBytes = 0;
+        deletionBytes = 0;
         startedAt = context.nanos();
-        sync = new MapSync(needsConfirmation ? reported : context.map(), ++lastNumber);
+        sync = new MapSync(needsConfirmation ? reported : context.map(), ++lastNumber, isRoutine);
         send(sync.start(mode));
         return true;
     }
 
-    private void send(SyncMessage.Request request) {
+    private void send(SyncMessage request) {
         deadline = context.nanos() + TIMEOUT_NANOS;
         context.request(new ReplicaEffect.Send(source, request.encode()));
     }
@@ -140,12 +144,33 @@ public final class Copier {
             return false;
         }
         long before = memory();
-        SyncMessage.Request next = sync.received(answer, events);
+        SyncMessage next = sync.received(context.options().keepsDeletions() ? answer : answer.withoutHorizon(), events);
         if (memory()
                 > Math.max(before, context.limits().withDerived(derivedMemory()).maxMemory())) {
             stopForMemory();
             return false;
         }
+        return proceed(next, events);
+    }
+
+    /// See [#received(long, SyncMessage.Answer, List)].
+    public boolean received(long link, SyncMessage.DeletionsAnswer answer, List<StateEvent> events)
+            throws InvalidStateException {
+        if (!isCurrent(link, answer.number())) {
+            return false;
+        }
+        deletionBytes += answer.buckets().values().stream()
+                .mapToLong(each -> each.bytes().length)
+                .sum();
+        if (reported != null && !isWithinLimits()) {
+            stop();
+            return false;
+        }
+        return proceed(sync.received(answer, events), events);
+    }
+
+    /// @param next the next request, or null at the end of the copy
+    private boolean proceed(SyncMessage next, List<StateEvent> events) {
         if (next != null) {
             send(next);
             return false;
@@ -154,7 +179,7 @@ public final class Copier {
         if (reported == null) {
             return true;
         }
-        boolean isEqual = reported.differingKeys().isEmpty();
+        boolean isEqual = !reported.differs();
         verifier.received(reported, events);
         reported = null;
         // Equal entries do not suffice for an emptied map, because it must skip the records of its log.
@@ -213,7 +238,11 @@ public final class Copier {
         for (KeyRange range : answer.differing()) {
             reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
         }
-        boolean isSlow = context.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
+        return isWithinLimits();
+    }
+
+    private boolean isWithinLimits() {
+        boolean isSlow = context.nanos() - startedAt > REPORT_NANOS + (reportedBytes + deletionBytes) * NANOS_PER_BYTE;
         // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
         if (isSlow || reportedBytes > 2 * context.limits().maxBytes()) {
             context.warn(

@@ -1,13 +1,16 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.MapProgress;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Applies the map of another member only where a second member confirms it. The entries of a map have no
 /// signatures, so a compromised member could otherwise report values and progress in the name of any origin.
@@ -45,6 +49,7 @@ public final class CopyVerifier {
     private final TreeMap<Origin, String> onlySources = new TreeMap<>();
 
     private final TreeMap<String, Suspected> suspected = new TreeMap<>();
+    private final UnconfirmedDeletions unconfirmed = new UnconfirmedDeletions();
     private final List<KeyEntry> lost = new ArrayList<>();
 
     private ReportedMap previous;
@@ -74,7 +79,8 @@ public final class CopyVerifier {
                         || !MapAgreement.isNewer(each.entry, reported.entries().get(each.entry.key())));
         findWritesWithoutRecord(reported);
         takeOwnTimestamp(reported);
-        needsAnotherMap = !reported.differingKeys().isEmpty();
+        unconfirmed.received(reported, map, context.nanos());
+        needsAnotherMap = reported.differs();
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
         trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
         if (!trusted.isEmpty()) {
@@ -101,6 +107,10 @@ public final class CopyVerifier {
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
+        Deletions confirmed = first.deletions().intersection(second.deletions());
+        Set<String> keys = new TreeSet<>(first.differingKeys());
+        keys.addAll(second.differingKeys());
+        List<StateEvent> events = map.mergeDeletions(confirmed.buckets(), keys, first.progress());
         // A gap prevents trimming. The log can then fill up, and receives no records of other origins either.
         List<Origin> gaps = follower.gaps();
         Predicate<Origin> isStalled = origin -> gaps.contains(origin) || ignoresGaps && !gaps.isEmpty();
@@ -116,7 +126,8 @@ public final class CopyVerifier {
         }
         waiting = agreement.isComplete() ? agreement : null;
         deadline = context.nanos() + AWAIT_NANOS;
-        List<StateEvent> events = map.write(agreement.accepted());
+        events.addAll(map.write(agreement.accepted()));
+        events.addAll(map.deleteMissing(agreement.missing()));
         if (first != second) {
             findLostWrites(agreement.unshared(), first.progress(), second.progress());
         }
@@ -176,10 +187,17 @@ public final class CopyVerifier {
         List<Draft> drafts = lost.stream()
                 .distinct()
                 .filter(entry -> isCurrent(entry) && (!entry.lifetime().isWhileUp() || endsReportedValue(entry)))
-                .map(entry -> entry.lifetime().isWhileUp() ? Draft.delete(entry.key()) : Draft.repeat(entry))
-                .toList();
+                .map(entry -> repeat(entry, context.status().clusterVersion()))
+                .collect(Collectors.toCollection(ArrayList::new));
         lost.clear();
+        drafts.addAll(unconfirmed.takeDrafts(context));
         return drafts;
+    }
+
+    private static Draft repeat(KeyEntry entry, ClusterVersion version) {
+        return entry.lifetime().isWhileUp()
+                ? Draft.delete(entry.key()).inPlaceOf(Rank.of(entry), version)
+                : Draft.repeat(entry, version);
     }
 
     /// If the writer of a lost while-up value has lost it too, nobody can repeat or confirm it. The writer needs no

@@ -1,6 +1,7 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.WriteVersion;
@@ -30,7 +31,9 @@ final class MapAgreement {
     private final Set<Origin> divided;
     private final MapProgress ownProgress;
     private final MapProgress progress;
+    private final Deletions ownDeletions;
     private final List<KeyEntry> accepted = new ArrayList<>();
+    private final List<KeyEntry> missing = new ArrayList<>();
     private final List<KeyEntry> unshared = new ArrayList<>();
 
     /// The last record of each origin that only one member has reported.
@@ -59,6 +62,7 @@ final class MapAgreement {
         this.isStalled = isStalled;
         divided = own.dividedOrigins();
         ownProgress = own.progress();
+        ownDeletions = own.deletions();
         progress = commonProgress();
         bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
                 && second.progress().includesDeletionsOf(ownProgress);
@@ -90,7 +94,8 @@ final class MapAgreement {
                 common,
                 Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()),
                 first.progress().forgotten().intersection(second.progress().forgotten()),
-                first.progress().lost().with(second.progress().lost(), any -> 0));
+                first.progress().lost().with(second.progress().lost(), any -> 0),
+                first.progress().horizon().min(second.progress().horizon()));
     }
 
     /// Each entry is null if its map lacks the key.
@@ -103,8 +108,10 @@ final class MapAgreement {
             // A map that has given up records, or has followed another continuation of a log, also lacks keys.
             if (own != null
                     && progress.includes(own.version())
-                    && first.progress().mayHaveRemoved(own.version())) {
-                accepted.add(own.toCopiedDeletion());
+                    && (first.progress().mayHaveForgotten(own.version())
+                            || first.deletions().covers(own)
+                            || second.deletions().covers(own))) {
+                missing.add(own);
             }
         } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
             accept(own, ofFirst.merge(ofSecond));
@@ -152,7 +159,7 @@ final class MapAgreement {
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
     /// members know all those deletions and still have the value, this node has lost it.
     private void accept(KeyEntry own, KeyEntry entry) {
-        boolean isLost = bothKnowOwnDeletions || !ownProgress.mayHaveRemoved(entry.version());
+        boolean isLost = bothKnowOwnDeletions || !ownProgress.mayHaveForgotten(entry.version());
         if (own != null || !ownProgress.includes(entry.version()) || isLost && !entry.isTombstone()) {
             accepted.add(entry);
         }
@@ -160,6 +167,9 @@ final class MapAgreement {
 
     /// @param other the map that lacks the entry
     private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap source, ReportedMap other) {
+        if (!entry.isTombstone() && ownDeletions.covers(entry) && (own == null || own.isTombstone())) {
+            return;
+        }
         boolean isAbsent = other.entries().get(entry.key()) == null;
         // Nobody repeats such a deletion if its record is lost, so this node must not wait for it.
         boolean isDeletedEverywhere = entry.isTombstone() && (own == null && isAbsent || hasEnded(own, entry, other));
@@ -199,6 +209,11 @@ final class MapAgreement {
 
     List<KeyEntry> accepted() {
         return accepted;
+    }
+
+    /// The entries of this node that both members have deleted.
+    List<KeyEntry> missing() {
+        return missing;
     }
 
     /// The entries of this node that are newer than those of both members.

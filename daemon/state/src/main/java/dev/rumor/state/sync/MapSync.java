@@ -35,6 +35,8 @@ public final class MapSync {
 
     private final CopyTarget map;
     private final long number;
+    private final boolean isRoutine;
+    private final DeletionSync deletions;
     private final Deque<KeyRange> differing = new ArrayDeque<>();
 
     /// What the other map had applied at the start.
@@ -42,6 +44,13 @@ public final class MapSync {
 
     /// @param number identifies the messages of this comparison
     public MapSync(CopyTarget map, long number) {
+        this(map, number, false);
+    }
+
+    /// @param isRoutine whether the map is believed to be complete, see [DeletionSync]
+    public MapSync(CopyTarget map, long number, boolean isRoutine) {
+        this.isRoutine = isRoutine;
+        this.deletions = new DeletionSync(map, number);
         this.map = map;
         this.number = number;
     }
@@ -57,7 +66,7 @@ public final class MapSync {
 
     /// @param events receives the changes of the map
     /// @return the next request, or null if this map contains everything that the other one had at the start
-    public Request received(Answer answer, List<StateEvent> events) throws InvalidStateException {
+    public SyncMessage received(Answer answer, List<StateEvent> events) throws InvalidStateException {
         progress = progress == null ? answer.progress() : progress;
         if (progress == null) {
             return null;
@@ -67,6 +76,7 @@ public final class MapSync {
             progress = progress.withRemovalsOf(answer.progress());
         }
         for (Content content : answer.contents()) {
+            deletions.compare(content, progress);
             events.addAll(map.merge(content.from(), content.to(), content.entries(), progress));
         }
         differing.addAll(answer.differing());
@@ -78,11 +88,24 @@ public final class MapSync {
                 next.add(own);
             }
         }
-        if (next.isEmpty()) {
-            map.advance(progress);
-            return null;
+        if (!next.isEmpty()) {
+            return new Request(number, ProgressMode.ALWAYS, next);
         }
-        return new Request(number, ProgressMode.ALWAYS, next);
+        if (progress.hasDeletions() && (!isRoutine || deletions.mayLackDeletionsOf(progress))) {
+            return deletions.request(0);
+        }
+        map.advance(progress);
+        return null;
+    }
+
+    /// See [#received(Answer, List)].
+    public SyncMessage received(SyncMessage.DeletionsAnswer answer, List<StateEvent> events)
+            throws InvalidStateException {
+        SyncMessage next = deletions.received(answer, progress, events);
+        if (next == null) {
+            map.advance(progress.with(progress.horizon().max(answer.horizon())));
+        }
+        return next;
     }
 
     // --- the other member

@@ -1,12 +1,17 @@
 package dev.rumor.state.sync;
 
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.CopyTarget;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -21,8 +26,15 @@ final class ReportedMap implements CopyTarget {
     private Entries entries;
     private MapProgress progress;
 
+    /// Those of this node, unless the member has sent its own.
+    private Deletions deletions;
+
+    private boolean hasOtherDeletions;
+
     /// The entries of the map with which this one will be compared.
     private Entries previous = Entries.EMPTY;
+
+    private Deletions previousDeletions = Deletions.NONE;
 
     private long memory;
     private long derivedMemory;
@@ -31,11 +43,13 @@ final class ReportedMap implements CopyTarget {
         this.member = member;
         this.entries = own.entries();
         this.progress = own.progress();
+        this.deletions = own.deletions();
     }
 
     /// A new member has no entries of its own, and must not need memory for two copies.
-    void shareWith(Entries other) {
-        previous = other;
+    void shareWith(ReportedMap other) {
+        previous = other.entries;
+        previousDeletions = other.deletions;
     }
 
     /// The heap that this map occupies in addition to the maps with which it shares entries.
@@ -58,6 +72,34 @@ final class ReportedMap implements CopyTarget {
     /// The keys in all ranges that differ from the map of this node.
     SortedSet<String> differingKeys() {
         return differingKeys;
+    }
+
+    /// Whether the member has anything that a second member would have to confirm.
+    boolean differs() {
+        return !differingKeys.isEmpty() || hasOtherDeletions;
+    }
+
+    @Override
+    public Deletions deletions() {
+        return deletions;
+    }
+
+    @Override
+    public long applied(Origin origin) {
+        return progress.of(origin).number();
+    }
+
+    @Override
+    public Bucket share(int index, Bucket received) {
+        return previousDeletions.share(index, received);
+    }
+
+    @Override
+    public List<StateEvent> mergeDeletions(
+            Map<Integer, Bucket> buckets, Collection<String> doubted, MapProgress other) {
+        deletions = deletions.replacing(buckets);
+        hasOtherDeletions = !buckets.isEmpty();
+        return List.of();
     }
 
     @Override
@@ -91,5 +133,6 @@ final class ReportedMap implements CopyTarget {
     public void advance(MapProgress other) {
         progress = other;
         previous = Entries.EMPTY;
+        previousDeletions = Deletions.NONE;
     }
 }

@@ -1,6 +1,9 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
@@ -38,11 +41,32 @@ public sealed interface SyncMessage {
     record Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing)
             implements SyncMessage {
 
+        /// The part that the releases before 0.5 read.
+        public Answer withoutHorizon() {
+            return progress == null ? this : with(Horizon.at(progress.removedTimestamp()));
+        }
+
+        private Answer with(Horizon horizon) {
+            return new Answer(number, progress.with(horizon), contents, differing);
+        }
+
         /// The part that release 0.2 can decode.
         public Answer withoutLostRecords() {
             return progress == null ? this : new Answer(number, progress.with(LostRecords.NONE), contents, differing);
         }
     }
+
+    /// The sender asks for the buckets of [Deletions] that differ. Only a map that [has some][MapProgress#hasDeletions]
+    /// gets this message, so no earlier release does.
+    ///
+    /// @param first the index of the first bucket to compare
+    /// @param hashes those of the sender's buckets that are not empty
+    record DeletionsRequest(long number, int first, SortedMap<Integer, Long> hashes) implements SyncMessage {}
+
+    /// @param next the index at which the answer has reached its size, or [Deletions#BUCKETS]
+    /// @param horizon can have risen since the last [Answer]
+    record DeletionsAnswer(long number, int next, Horizon horizon, SortedMap<Integer, Bucket> buckets)
+            implements SyncMessage {}
 
     /// The sender still copies the map of another member.
     record NotReady(long number) implements SyncMessage {}
@@ -74,6 +98,19 @@ public sealed interface SyncMessage {
                         contents, each -> encoder.text(each.from).text(each.to).list(each.entries, encoder::entry));
                 encode(encoder, differing);
             }
+            case DeletionsRequest(long number, int first, SortedMap<Integer, Long> hashes) ->
+                encoder.number(6)
+                        .number(number)
+                        .number(first)
+                        .list(
+                                hashes.entrySet(),
+                                each -> encoder.number(each.getKey()).fixed(each.getValue()));
+            case DeletionsAnswer(long number, int next, Horizon horizon, SortedMap<Integer, Bucket> buckets) ->
+                horizon.encode(encoder.number(7).number(number).number(next))
+                        .list(
+                                buckets.entrySet(),
+                                each -> encoder.number(each.getKey())
+                                        .bytes(each.getValue().bytes()));
             case NotReady(long number) -> encoder.number(3).number(number);
             case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) ->
                 encoder.number(isAnswer ? 5 : 4)
@@ -81,7 +118,13 @@ public sealed interface SyncMessage {
                         .fixed(wallMillis)
                         .fixed(correctionMillis);
         }
-        return encoder.attributes(Attributes.NONE).toBytes();
+        encoder.attributes(Attributes.NONE);
+        if (this instanceof Answer answer
+                && answer.progress() != null
+                && answer.progress().hasDeletions()) {
+            answer.progress().horizon().encode(encoder); // earlier releases ignore further bytes
+        }
+        return encoder.toBytes();
     }
 
     private static void encode(Encoder encoder, List<KeyRange> ranges) {
@@ -112,7 +155,9 @@ public sealed interface SyncMessage {
         Decoder decoder = Decoder.begin(bytes);
         SyncMessage message = decode(decoder);
         decoder.attributes();
-        return message;
+        return message instanceof Answer answer && answer.progress() != null && decoder.hasMore()
+                ? answer.with(Horizon.decode(decoder))
+                : message;
     }
 
     private static SyncMessage decode(Decoder decoder) throws InvalidStateException {
@@ -127,8 +172,36 @@ public sealed interface SyncMessage {
             case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
             case 3 -> new NotReady(number);
             case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
+            case 6 -> new DeletionsRequest(number, decodeIndex(decoder), decodeHashes(decoder));
+            case 7 ->
+                new DeletionsAnswer(
+                        number,
+                        (int) decoder.number("next bucket", Deletions.BUCKETS),
+                        Horizon.decode(decoder),
+                        decodeBuckets(decoder));
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
         };
+    }
+
+    private static int decodeIndex(Decoder decoder) throws InvalidStateException {
+        return (int) decoder.number("index of a bucket", Deletions.BUCKETS - 1);
+    }
+
+    private static SortedMap<Integer, Long> decodeHashes(Decoder decoder) throws InvalidStateException {
+        SortedMap<Integer, Long> hashes = new TreeMap<>();
+        for (long count = decoder.number("number of buckets", Deletions.BUCKETS); count > 0; count--) {
+            hashes.put(decodeIndex(decoder), decoder.fixed());
+        }
+        return hashes;
+    }
+
+    private static SortedMap<Integer, Bucket> decodeBuckets(Decoder decoder) throws InvalidStateException {
+        SortedMap<Integer, Bucket> buckets = new TreeMap<>();
+        for (long count = decoder.number("number of buckets", Deletions.BUCKETS); count > 0; count--) {
+            int index = decodeIndex(decoder);
+            buckets.put(index, Bucket.decode(index, decoder.bytes()));
+        }
+        return buckets;
     }
 
     /// The limit prevents an overflow in sums of times.

@@ -89,6 +89,7 @@ public class CursorTest {
 
     @Test
     void a_watcher_of_a_late_write_is_reset_where_its_key_is_deleted() {
+        a.map.keepNoDeletions();
         TestNode.Logged late = c.put("key", "1");
         a.now += 1;
         a.delete("key");
@@ -258,8 +259,8 @@ public class CursorTest {
         a.delete("z");
         a.put("later", "1");
         MapSync sync = new MapSync(b.map, 1);
-        for (var next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones(a)) {
-            next = sync.received(MapSync.answer(next, a.map), b.events);
+        for (SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones(a)) {
+            next = TestNode.exchange(sync, next, a.map, b.events);
         }
         assertThat(b.map.find("z")).isNull();
         watcher.assertIsResetAt(b.map);

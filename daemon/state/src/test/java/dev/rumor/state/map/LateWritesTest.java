@@ -18,6 +18,7 @@ class LateWritesTest {
     void receiveALateWrite() {
         TestNode.Logged late = new TestNode("c").put("k", "late");
         member.map.setClusterVersion(ClusterVersion.V0_3);
+        member.map.keepNoDeletions();
         member.now += 1_000;
         absent.receive(member.put("k", "deleted"), late);
         member.delete("k");

@@ -3,7 +3,7 @@ package dev.rumor.state.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.cluster.TombstoneRetention;
+import dev.rumor.state.cluster.AnnouncedRemoval;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecord;
@@ -51,10 +51,10 @@ class ManyWritersTest {
         for (long update = -25; update < 25; update++) {
             long now = update;
             List<Origin> turn = MEMBERS.stream()
-                    .filter(each -> TombstoneRetention.hasTurn(each, MEMBERS.size(), now))
+                    .filter(each -> AnnouncedRemoval.hasTurn(each, MEMBERS.size(), now))
                     .toList();
             assertThat(turn).hasSizeLessThan(150);
-            assertThat(TombstoneRetention.hasTurn(MEMBERS.getFirst(), 100, now)).isTrue();
+            assertThat(AnnouncedRemoval.hasTurn(MEMBERS.getFirst(), 100, now)).isTrue();
             announced.addAll(turn);
         }
         assertThat(announced).hasSameSizeAs(MEMBERS);

@@ -16,7 +16,6 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.sync.MapSync;
 import dev.rumor.state.sync.SyncMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -53,8 +52,7 @@ class ResumeTest {
         @Override
         public void send(long link, byte[] message) {
             try {
-                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(message);
-                SyncMessage answer = MapSync.answer(request, members.get((int) link).map);
+                SyncMessage answer = TestNode.answer(message, members.get((int) link).map);
                 answers.add(new Effect.ReceiveState(link, new Message.StateSync(answer.encode())));
             } catch (InvalidStateException e) {
                 throw new AssertionError(e);

@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -119,13 +120,19 @@ final class SimulatedCluster {
         }
 
         void removeTombstones() {
-            writes.announce(origin, now()).ifPresent(unwritten::add);
-            map.removeTombstones();
+            if (keepsDeletions) {
+                map.removeTombstones(0, 0, 0, map::hasPredecessorsOf, Long.MAX_VALUE);
+            } else {
+                map.keepNoDeletions();
+                writes.announce(origin, now()).ifPresent(unwritten::add);
+                map.removeTombstones();
+            }
         }
     }
 
     private final Random random;
     private final int keys;
+    private final boolean keepsDeletions;
     private final TreeMap<Origin, List<Logged>> logs = new TreeMap<>();
     private final List<Node> members = new ArrayList<>();
     private final List<Node> removed = new ArrayList<>();
@@ -141,7 +148,9 @@ final class SimulatedCluster {
     private long time = 100 * HOUR;
     private int lastOrigin;
 
-    SimulatedCluster(long seed) {
+    /// @param keepsDeletions false for the rules of the releases before 0.5
+    SimulatedCluster(long seed, boolean keepsDeletions) {
+        this.keepsDeletions = keepsDeletions;
         random = new Random(seed);
         keys = 1 + random.nextInt(4);
         int size = 2 + random.nextInt(3);
@@ -161,6 +170,18 @@ final class SimulatedCluster {
             if (event instanceof StateEvent.Conflict(KeyEntry loser, KeyEntry winner)) {
                 StateRecordId id = loser.version().id();
                 lost.add(loser.key() + " " + id);
+                if (winner.id().equals(Deletion.UNKNOWN_ID)) {
+                    assertThat(logs.values().stream()
+                                    .flatMap(List::stream)
+                                    .filter(each -> each.record().timestamp() >= loser.timestamp()
+                                            && !each.id().equals(id)
+                                            && each.record().changes().stream()
+                                                    .anyMatch(change ->
+                                                            change.key().equals(loser.key()))))
+                            .as("all later writes knew %s", loser)
+                            .anyMatch(each -> known.get(each.id()).getOrDefault(id.origin(), 0L) < id.number());
+                    continue;
+                }
                 long seen = known.get(winner.version().id()).getOrDefault(id.origin(), 0L);
                 assertThat(seen).as("%s knew %s", winner, loser).isLessThan(id.number());
                 assertThat(id.origin()).isNotEqualTo(winner.version().id().origin());
@@ -312,6 +333,9 @@ final class SimulatedCluster {
                 members.forEach(source -> source.received.forEach(node::receive));
             }
             describeMembers();
+        }
+        if (keepsDeletions) {
+            members.forEach(node -> node.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
         }
     }
 

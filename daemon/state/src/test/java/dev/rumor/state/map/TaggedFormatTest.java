@@ -59,7 +59,7 @@ class TaggedFormatTest {
         MapSync sync = new MapSync(map, 1);
         for (SyncMessage.Request next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; ) {
             SyncMessage answer = SyncMessage.decode(MapSync.answer(next, source).encode());
-            next = sync.received((SyncMessage.Answer) answer, new ArrayList<>());
+            next = (SyncMessage.Request) sync.received((SyncMessage.Answer) answer, new ArrayList<>());
         }
         return map;
     }

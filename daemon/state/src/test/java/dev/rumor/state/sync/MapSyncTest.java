@@ -67,9 +67,9 @@ class MapSyncTest {
     void an_interrupted_copy_continues_with_the_rest() throws InvalidStateException {
         putAll(a, 5_000);
         MapSync interrupted = new MapSync(b.map, 1);
-        SyncMessage.Request next = interrupted.start(SyncMessage.ProgressMode.ALWAYS);
+        SyncMessage next = interrupted.start(SyncMessage.ProgressMode.ALWAYS);
         for (int k = 0; k < 5; k++) {
-            next = interrupted.received(MapSync.answer(next, a.map), new ArrayList<>());
+            next = TestNode.exchange(interrupted, next, a.map, new ArrayList<>());
         }
         int received = b.map.entries().size();
         assertThat(received).isGreaterThan(2_000);
@@ -154,6 +154,7 @@ class MapSyncTest {
     /// C removes a tombstone too early, because it does not know B. The write of B then exists only at C.
     @Test
     void merging_makes_maps_equal_if_a_tombstone_was_removed_too_early() {
+        c.map.keepNoDeletions();
         b.put("k", "1");
         a.now += 1;
         a.delete("k");
@@ -178,7 +179,8 @@ class MapSyncTest {
     @Test
     void invalid_messages_are_rejected_with_the_reason() {
         assertInvalid("0104", "the data ends too early, after 2 bytes");
-        assertInvalid("010600", "a message has the unknown kind 6");
+        assertInvalid("010800", "a message has the unknown kind 8");
+        assertInvalid("010600800a", "the index of a bucket is 1280, the limit is 1279");
         assertInvalid("01010003", "the mode is 3, the limit is 2");
     }
 
@@ -205,6 +207,9 @@ class MapSyncTest {
             }
             try {
                 switch (SyncMessage.decode(bytes)) {
+                    case SyncMessage.DeletionsRequest changed -> DeletionSync.answer(changed, a.map.deletions());
+                    case SyncMessage.DeletionsAnswer changed ->
+                        new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());
                     case SyncMessage.Request changed -> MapSync.answer(changed, a.map);
                     case SyncMessage.Answer changed ->
                         new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());

@@ -1,0 +1,82 @@
+package dev.rumor.state.deletions;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.entry.Writes;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
+
+/// What remains of a tombstone.
+///
+/// @param key see [#hash]
+/// @param rankTimestamp see [Rank]
+/// @param rankStep see [Rank]
+public record Deletion(long key, long timestamp, long rankTimestamp, long rankStep) {
+
+    /// Like [KeyEntry#compareOrder]. A deletion has no record id, so it wins against a write with the same timestamp.
+    private static final Comparator<Deletion> ORDER = Comparator.comparingLong(Deletion::rankTimestamp)
+            .thenComparingLong(Deletion::rankStep)
+            .thenComparingLong(Deletion::timestamp);
+
+    /// Stands for the record of a deletion in the report of a conflict.
+    public static final StateRecordId UNKNOWN_ID = new StateRecordId(new Origin("unknown", 0), 1);
+
+    static Deletion of(KeyEntry entry) {
+        return of(hash(entry.key()), entry);
+    }
+
+    private static Deletion of(long key, KeyEntry entry) {
+        Rank rank = Rank.of(entry);
+        return new Deletion(key, entry.timestamp(), rank.timestamp(), rank.step());
+    }
+
+    /// The first 8 bytes of SHA-256. With a simple hash, a client could construct a key whose deletion affects a key
+    /// that it may not write.
+    static long hash(String key) {
+        try {
+            return Decoder.fixed(MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    /// Whether this entry of the same key is deleted.
+    boolean covers(KeyEntry entry) {
+        return ORDER.compare(this, of(key, entry)) >= 0;
+    }
+
+    /// Whether this is the tombstone of the write itself, and not that of a later one.
+    public boolean isEndOf(KeyEntry entry) {
+        return equals(of(key, entry));
+    }
+
+    /// Only for reports. No map may store this entry, because no record has its id.
+    public KeyEntry describe(String name) {
+        return new KeyEntry(
+                name,
+                new WriteVersion(timestamp, UNKNOWN_ID),
+                timestamp >>> Run.CLOCK_COUNTER_BITS,
+                null,
+                Lifetime.PERMANENT,
+                false,
+                Writes.NONE,
+                Attributes.NONE);
+    }
+
+    Deletion later(Deletion other) {
+        return ORDER.compare(this, other) >= 0 ? this : other;
+    }
+
+    Deletion earlier(Deletion other) {
+        return ORDER.compare(this, other) <= 0 ? this : other;
+    }
+}

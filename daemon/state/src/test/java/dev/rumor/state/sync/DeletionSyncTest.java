@@ -1,0 +1,80 @@
+package dev.rumor.state.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.state.TestNode;
+import dev.rumor.state.entry.Draft;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DeletionSyncTest {
+
+    private final TestNode member = new TestNode("a");
+    private final TestNode absent = new TestNode("b");
+    private final TestNode joining = new TestNode("c");
+
+    @BeforeEach
+    void deleteAKeyThatAnAbsentNodeHasWritten() {
+        absent.put("k", "stale");
+        member.now += 1_000;
+        member.delete("k");
+        member.removeTombstones(member);
+        assertThat(member.map.find("k")).isNull();
+    }
+
+    @Test
+    void the_late_write_loses_a_reported_conflict_also_after_a_restart() {
+        member.use(TestNode.restart(member.map));
+
+        member.receiveAll(absent);
+
+        assertThat(member.values()).isEmpty();
+        assertThat(member.conflicts()).containsExactly("stale < null");
+    }
+
+    @Test
+    void a_new_member_knows_the_earlier_deletions() {
+        joining.syncFrom(member);
+
+        joining.syncFrom(absent);
+
+        assertThat(joining.takeChanges()).isEmpty();
+    }
+
+    @Test
+    void the_absent_node_deletes_only_the_deleted_key() {
+        absent.put("other", "unsent");
+
+        TestNode.sync(new MapSync(absent.map, 1, true), member.map, absent.events);
+
+        assertThat(absent.values()).containsExactly("other=unsent");
+        assertThat(absent.conflicts()).containsExactly("stale < null");
+    }
+
+    @Test
+    void a_routine_comparison_omits_the_deletions_that_both_maps_have_applied() {
+        joining.receiveAll(member);
+
+        assertThat(TestNode.sync(new MapSync(joining.map, 1, true), member.map, joining.events))
+                .isOne();
+    }
+
+    @Test
+    void many_deletions_arrive_in_several_answers() {
+        member.write(
+                IntStream.range(0, 20_000).mapToObj(k -> Draft.delete("k" + k)).toArray(Draft[]::new));
+        member.removeTombstones(member);
+
+        assertThat(joining.syncFrom(member)).isEqualTo(3);
+        assertThat(joining.map.deletions().deletedKeys()).isEqualTo(20_001);
+    }
+
+    @Test
+    void an_earlier_release_gets_no_request_for_deletions_and_raises_the_horizon() {
+        member.map.keepNoDeletions();
+
+        assertThat(joining.syncFrom(member)).isOne();
+        assertThat(joining.map.deletions().horizon().deleted()).isEqualTo(member.map.removedTimestamp());
+    }
+}
