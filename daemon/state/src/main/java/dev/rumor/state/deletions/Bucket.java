@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// At most one deletion for each key, the newest first. An instance never changes.
 ///
-/// The deletions remain encoded, because objects would need three times the memory. Each has 8 bytes for the key, 8 for
-/// the timestamp, and the length and the bytes of its rank, which only rollouts and repeated writes have.
+/// The deletions remain encoded, because objects would need more than twice the memory. Each has 8 bytes for the key, 8
+/// for the timestamp, and one for the length of the rest: the writer, and the rank of a rollout or a repeated write.
 public final class Bucket {
 
     /// With [Deletions#KEPT] deletions, this is more than six standard deviations above the mean size.
@@ -25,7 +25,7 @@ public final class Bucket {
     static final Comparator<Deletion> NEWEST_FIRST =
             Comparator.comparingLong((Deletion each) -> -each.timestamp()).thenComparingLong(Deletion::key);
 
-    private static final int RANK_OFFSET = 2 * Long.BYTES;
+    private static final int LENGTH_OFFSET = 2 * Long.BYTES;
 
     private final byte[] bytes;
     private final int size;
@@ -38,10 +38,9 @@ public final class Bucket {
         for (Deletion each : sorted) {
             long age = each.timestamp() - each.rankTimestamp();
             encoder.fixed(each.key()).fixed(each.timestamp());
+            Encoder rest = new Encoder().number(each.writer());
             encoder.bytes(
-                    age == 0 && each.rankStep() == 0
-                            ? new byte[0]
-                            : new Encoder().number(age).number(each.rankStep()).toBytes());
+                    (age == 0 && each.rankStep() == 0 ? rest : rest.number(age).number(each.rankStep())).toBytes());
             sum += Hash.combine(Hash.combine(each.key(), each.timestamp()), Hash.combine(age, each.rankStep()));
         }
         bytes = encoder.toBytes();
@@ -78,10 +77,12 @@ public final class Bucket {
         if (timestamp < 0 || timestamp > StateRecord.MAX_TIMESTAMP) {
             throw new InvalidStateException("a timestamp is between 0 and 2^62, not " + timestamp);
         }
-        return decoder.number() == 0
-                ? new Deletion(key, timestamp, timestamp, 0)
-                : new Deletion(
-                        key, timestamp, timestamp - decoder.number("age of a rank", timestamp), decoder.number());
+        Decoder rest = new Decoder(decoder.bytes());
+        int writer = (int) rest.number("hash of a writer", Deletion.MAX_WRITER);
+        return rest.hasMore()
+                ? new Deletion(
+                        key, timestamp, timestamp - rest.number("age of a rank", timestamp), rest.number(), writer)
+                : new Deletion(key, timestamp, timestamp, 0, writer);
     }
 
     private static List<Deletion> parseOwn(byte[] bytes) {
@@ -100,7 +101,7 @@ public final class Bucket {
     Deletion find(long key) {
         int end;
         for (int start = 0; start < bytes.length; start = end) {
-            end = start + RANK_OFFSET + 1 + bytes[start + RANK_OFFSET];
+            end = start + LENGTH_OFFSET + 1 + bytes[start + LENGTH_OFFSET];
             if (bytes[start] == (byte) key) {
                 Deletion found = parseOwn(Arrays.copyOfRange(bytes, start, end)).getFirst();
                 if (found.key() == key) {

@@ -1,5 +1,6 @@
 package dev.rumor.state.deletions;
 
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
@@ -20,9 +21,12 @@ import java.util.Comparator;
 /// @param key see [#hash]
 /// @param rankTimestamp see [Rank]
 /// @param rankStep see [Rank]
-public record Deletion(long key, long timestamp, long rankTimestamp, long rankStep) {
+/// @param writer 14 bits of the hash of the origin, which only decide between equal timestamps
+public record Deletion(long key, long timestamp, long rankTimestamp, long rankStep, int writer) {
 
-    /// Like [KeyEntry#compareOrder]. A deletion has no record id, so it wins against a write with the same timestamp.
+    static final int MAX_WRITER = (1 << 14) - 1;
+
+    /// Like [KeyEntry#compareOrder], without the record id.
     private static final Comparator<Deletion> ORDER = Comparator.comparingLong(Deletion::rankTimestamp)
             .thenComparingLong(Deletion::rankStep)
             .thenComparingLong(Deletion::timestamp);
@@ -36,7 +40,7 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
 
     private static Deletion of(long key, KeyEntry entry) {
         Rank rank = Rank.of(entry);
-        return new Deletion(key, entry.timestamp(), rank.timestamp(), rank.step());
+        return new Deletion(key, entry.timestamp(), rank.timestamp(), rank.step(), hash(entry.writer()));
     }
 
     /// The first 8 bytes of SHA-256. With a simple hash, a client could construct a key whose deletion affects a key
@@ -49,14 +53,22 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
         }
     }
 
-    /// Whether this entry of the same key is deleted.
+    private static int hash(Origin origin) {
+        return (int) Hash.of(origin) & MAX_WRITER;
+    }
+
+    public boolean mayBeWrittenBy(Origin origin) {
+        return writer == hash(origin);
+    }
+
+    /// Whether this entry of the same key is older, or [tied][#isTiedWith].
     boolean covers(KeyEntry entry) {
         return ORDER.compare(this, of(key, entry)) >= 0;
     }
 
-    /// Whether this is the tombstone of the write itself, and not that of a later one.
-    public boolean isEndOf(KeyEntry entry) {
-        return equals(of(key, entry));
+    /// Usually, this deletion is then the end of that write itself. But two writers can also use the same timestamp.
+    public boolean isTiedWith(KeyEntry entry) {
+        return ORDER.compare(this, of(key, entry)) == 0;
     }
 
     /// Only for reports. No map may store this entry, because no record has its id.
@@ -73,10 +85,10 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
     }
 
     Deletion later(Deletion other) {
-        return ORDER.compare(this, other) >= 0 ? this : other;
+        return ORDER.thenComparingInt(Deletion::writer).compare(this, other) >= 0 ? this : other;
     }
 
     Deletion earlier(Deletion other) {
-        return ORDER.compare(this, other) <= 0 ? this : other;
+        return later(other) == this ? other : this;
     }
 }

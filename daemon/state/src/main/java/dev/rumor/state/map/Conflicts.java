@@ -81,7 +81,7 @@ final class Conflicts {
     /// has seen, so both were concurrent.
     static void deleted(@Nullable KeyEntry known, KeyEntry lost, Deletion deletion, List<StateEvent> events) {
         boolean wasSeen = known != null && new Writes(0, known.writes().newest()).covers(lost.version());
-        boolean hasEnded = deletion.isEndOf(lost) && !lost.lifetime().isPermanent();
+        boolean hasEnded = deletion.isTiedWith(lost) && !lost.lifetime().isPermanent();
         if (!wasSeen && !hasEnded) {
             events.add(new StateEvent.Conflict(lost, deletion.describe(lost.key())));
         }

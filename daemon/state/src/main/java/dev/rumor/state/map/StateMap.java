@@ -224,7 +224,20 @@ public final class StateMap implements CopyTarget {
     /// The known deletion that wins against this entry, or null.
     private Deletion deletionOf(KeyEntry entry) {
         Deletion deletion = deletions.covering(entry);
-        return deletion != null && deletion.isEndOf(entry) && lifetimes.isReturning(entry) ? null : deletion;
+        boolean survives = deletion != null
+                && deletion.isTiedWith(entry)
+                && (lifetimes.isReturning(entry) || winsTie(entry.writer(), deletion));
+        return survives ? null : deletion;
+    }
+
+    /// The higher origin wins, as against a tombstone. In a divided log, two origins can name the same write.
+    private boolean winsTie(Origin writer, Deletion deletion) {
+        return !deletion.mayBeWrittenBy(writer)
+                && progress.numbers().keySet().stream()
+                        .filter(deletion::mayBeWrittenBy)
+                        .anyMatch(other -> writer.compareTo(other) > 0
+                                && !(other.name().equals(writer.name())
+                                        && dividedOrigins().contains(other)));
     }
 
     /// Whether a forgotten deletion can be the reason why the map lacks this entry of an applied record.
@@ -639,7 +652,7 @@ public final class StateMap implements CopyTarget {
     ///
     /// @param entry the stored entry of the key, or null if the key has no entry
     public Writes received(String key, KeyEntry entry) {
-        long deleted = entry == null || entry.isTombstone() ? deletions.timestampOf(key) : 0;
+        long deleted = deletions.timestampOf(key);
         Writes removed = new Writes(Math.max(deleted, deletions.horizon().deleted()), List.of());
         return entry == null ? removed : entry.writes().merge(removed);
     }

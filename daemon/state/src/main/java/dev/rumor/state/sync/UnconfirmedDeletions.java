@@ -54,7 +54,7 @@ final class UnconfirmedDeletions {
             return false;
         }
         Deletion deletion = map.deletions().covering(value);
-        return deletion != null && (value.lifetime().isPermanent() || !deletion.isEndOf(value));
+        return deletion != null && (value.lifetime().isPermanent() || !deletion.isTiedWith(value));
     }
 
     List<Draft> takeDrafts(ReplicaContext context) {

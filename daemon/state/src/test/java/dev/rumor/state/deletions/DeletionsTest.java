@@ -83,7 +83,7 @@ class DeletionsTest {
         assertThat(later.horizon().deleted()).isBetween(1L, 100_000L);
         assertThat(many((int) later.horizon().deleted(), 20_000, Lifetime.PERMANENT))
                 .allMatch(later::covers);
-        assertThat(later.buckets().values()).allMatch(bucket -> bucket.bytes().length <= 17 * Bucket.MAX_SIZE);
+        assertThat(later.buckets().values()).allMatch(bucket -> bucket.bytes().length <= 19 * Bucket.MAX_SIZE);
     }
 
     @Test
@@ -112,10 +112,10 @@ class DeletionsTest {
         byte[] bytes = bucket.getValue().bytes();
 
         assertThat(bucket.getKey()).isEqualTo(592);
-        assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("8254c329a92850f6" + "1400000000000000" + "020a01");
+        assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("8254c329a92850f6" + "1400000000000000" + "049c690a01");
         assertThat(Bucket.decode(592, bytes).list()).isEqualTo(bucket.getValue().list());
         assertThatThrownBy(() -> Bucket.decode(3, bytes)).hasMessage("the bucket 3 has a foreign or repeated deletion");
-        assertThatThrownBy(() -> Bucket.decode(0, new byte[17 * 289]))
+        assertThatThrownBy(() -> Bucket.decode(0, HexFormat.of().parseHex(("00".repeat(16) + "0100").repeat(289))))
                 .hasMessage("a bucket has more than 288 deletions");
     }
 

@@ -34,6 +34,22 @@ class DeletionSyncTest {
     }
 
     @Test
+    void of_two_writes_with_the_same_timestamp_the_same_one_wins_as_against_the_tombstone() {
+        TestNode lower = new TestNode("x");
+        TestNode deleting = new TestNode("y");
+        TestNode higher = new TestNode("z");
+        lower.put("k", "lower");
+        higher.put("k", "higher");
+        deleting.delete("k");
+        deleting.removeTombstones(deleting);
+
+        deleting.receiveAll(lower);
+        assertThat(deleting.get("k")).isNull();
+        deleting.receiveAll(higher);
+        assertThat(deleting.get("k")).isEqualTo("higher");
+    }
+
+    @Test
     void a_new_member_knows_the_earlier_deletions() {
         joining.syncFrom(member);
 
