@@ -2,6 +2,8 @@ package dev.rumor;
 
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.NodeSettings;
+import dev.rumor.program.LogLineFormat;
+import dev.rumor.program.ProgramSettings;
 import dev.rumor.protocol.Settings.WhenFull;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.tcp.Address;

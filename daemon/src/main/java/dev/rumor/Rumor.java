@@ -10,6 +10,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Selection;
 import dev.rumor.client.Told;
 import dev.rumor.client.Wait;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.Subscription;
 import dev.rumor.node.ListenerSubscription;

@@ -1,2 +1,12 @@
-/// The program `rumor`. [Main] lists the commands, and [ProgramSettings] defines their settings.
+/// The classes that others know by name: [Main] starts the program `rumor`, and `Rumor` and `Config` are the deprecated
+/// API of release 0.1.
+///
+/// Four packages assemble the program from the node and the front ends. Each uses only the earlier ones.
+///
+/// | Package | Purpose |
+/// |---|---|
+/// | `program` | the settings and the log of the process |
+/// | `servicefiles` | reads the directory of service files |
+/// | `daemon` | runs a node with its front ends |
+/// | `commands` | the commands that need more than a client |
 package dev.rumor;

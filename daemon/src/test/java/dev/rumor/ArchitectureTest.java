@@ -219,6 +219,27 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /// The parent comes last, because it connects its parts.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        dev.rumor          | program servicefiles daemon commands
+        dev.rumor.consul   | index syntax definitions query kv events catalog agent migration
+        dev.rumor.services | registry checks catalog
+        """)
+    void aPartUsesNeitherLaterPartsNorItsParent(String parent, String order) {
+        List<String> later = new ArrayList<>(List.of(parent));
+        for (String part : List.of(order.split(" ")).reversed()) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(parent + "." + part)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(later.toArray(String[]::new))
+                    .check(CLASSES);
+            later.add(parent + "." + part);
+        }
+    }
+
     @Test
     void noClassDependsOnMain() {
         noClasses()

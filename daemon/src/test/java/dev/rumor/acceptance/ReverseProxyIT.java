@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.client.Address;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

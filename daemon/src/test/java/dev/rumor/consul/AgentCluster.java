@@ -2,9 +2,9 @@ package dev.rumor.consul;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.Address;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,6 @@ package dev.rumor.consul;
 import static dev.rumor.consul.ConsulPort.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CheckDefinition;
@@ -12,7 +10,9 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import java.io.IOException;

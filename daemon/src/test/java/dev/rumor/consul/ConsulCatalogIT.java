@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.AgentClient.Answer;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.rumor.DaemonNode;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Address;
 import dev.rumor.consul.AgentClient.Answer;
 import dev.rumor.consul.RandomRequests.Request;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.ExternalTool;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpTestClient;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

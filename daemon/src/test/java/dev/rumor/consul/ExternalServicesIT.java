@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
 import dev.rumor.backup.BackupFiles;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.AgentClient.Answer;
+import dev.rumor.daemon.DaemonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;

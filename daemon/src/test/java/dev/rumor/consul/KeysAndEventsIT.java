@@ -10,6 +10,7 @@ import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.consul.ConsulPort.Answer;
+import dev.rumor.consul.query.RouteTable;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
 import java.net.Socket;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Keys, transactions, blocking queries and events in a cluster. Only the first node allows `cas`.
 class KeysAndEventsIT {
+
+    private static final int MAX_TRANSACTION_CHANGES = 4096;
+    private static final int MAX_EVENT_BYTES = 4 << 10;
 
     private static ConsulPort first;
     private static ConsulPort second;
@@ -118,7 +122,7 @@ class KeysAndEventsIT {
 
     @Test
     void aTreeThatExceedsATransactionCanBeListedAndDeleted() {
-        List<KeyChange> keys = IntStream.range(0, Transaction.MAX_CHANGES)
+        List<KeyChange> keys = IntStream.range(0, MAX_TRANSACTION_CHANGES)
                 .mapToObj(k -> KeyChange.set("big/" + k, new byte[1]))
                 .toList();
         first.node().rumor().write(keys, Wait.local()).join();
@@ -221,7 +225,7 @@ class KeysAndEventsIT {
                 .join();
         first.node()
                 .rumor()
-                .broadcast(UserEvent.TOPIC, new byte[] {'x'}, Wait.local())
+                .broadcast("consul.event", new byte[] {'x'}, Wait.local())
                 .join();
         List<String> ids = Stream.of("node=1$", "service=we.&tag=blue", "service=web&tag=red", "node=")
                 .map(filter -> first.ok("PUT event/fire/deploy?" + filter)
@@ -279,12 +283,12 @@ class KeysAndEventsIT {
 
     @Test
     void oversizedInputIsRefused() {
-        String largest = "x".repeat(ConsulRoutes.MAX_BODY_BYTES);
+        String largest = "x".repeat(RouteTable.MAX_BODY_BYTES);
         first.ok("PUT kv/large " + largest);
         assertThat(first.expect(413, "PUT kv/large x" + largest).body()).contains("524288");
         assertThat(first.ok("GET kv/large?raw").body()).isEqualTo(largest);
         first.expect(413, txn("set a,".repeat(65).split(",")));
-        first.expect(413, "PUT event/fire/a " + "x".repeat(UserEvent.MAX_PAYLOAD_BYTES + 1));
+        first.expect(413, "PUT event/fire/a " + "x".repeat(MAX_EVENT_BYTES + 1));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.rumor.consul;
 
-import dev.rumor.ConsulCheck;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.Address;
+import dev.rumor.commands.ConsulCheck;
 import dev.rumor.deploy.ExternalTool;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.rumor.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.ProgramSettings;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
+import dev.rumor.program.ProgramSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,16 +3,16 @@ package dev.rumor.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

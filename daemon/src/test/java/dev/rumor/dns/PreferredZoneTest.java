@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.api.Authenticator;
 import dev.rumor.client.security.Rights;
-import dev.rumor.consul.ConsulDialect;
+import dev.rumor.consul.query.ConsulDialect;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;

@@ -2,7 +2,6 @@ package dev.rumor.trial;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.RumorCluster;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.DeliveryChecker;
@@ -11,6 +10,7 @@ import dev.rumor.bench.Measurement;
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Metric;
 import dev.rumor.client.Address;
+import dev.rumor.commands.RumorCluster;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.TestKeys;

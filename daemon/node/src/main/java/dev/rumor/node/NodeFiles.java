@@ -2,7 +2,7 @@ package dev.rumor.node;
 
 import dev.rumor.api.FileProblem;
 import dev.rumor.security.SecurityFiles;
-import dev.rumor.services.CheckCipher;
+import dev.rumor.services.registry.CheckCipher;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.RestoreMark;
 import java.io.IOException;

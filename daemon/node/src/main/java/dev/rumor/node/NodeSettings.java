@@ -5,7 +5,7 @@ import dev.rumor.client.ServiceLimits;
 import dev.rumor.protocol.Settings.WhenFull;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.services.IpNetwork;
+import dev.rumor.services.registry.IpNetwork;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import dev.rumor.storage.RestoreMark;

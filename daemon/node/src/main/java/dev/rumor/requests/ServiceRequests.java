@@ -16,7 +16,7 @@ import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.client.security.Rights;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
-import dev.rumor.services.PublishedCatalog;
+import dev.rumor.services.catalog.PublishedCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

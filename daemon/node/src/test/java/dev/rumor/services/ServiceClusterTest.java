@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// The tests share two nodes, and each uses its own names.
-class ServiceClusterTest {
+public class ServiceClusterTest {
 
     private static final CheckDefinition TTL = CheckDefinition.ttl(Duration.ofHours(1));
     private static final TestNodes NODES = new TestNodes();
@@ -73,7 +73,7 @@ class ServiceClusterTest {
         return node.host().api().open(client, Duration.ofMinutes(1)).services();
     }
 
-    static void awaitStatuses(Rumor node, String service, CheckStatus... expected) {
+    public static void awaitStatuses(Rumor node, String service, CheckStatus... expected) {
         await().pollInterval(Duration.ofMillis(10))
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(node.instances(service))

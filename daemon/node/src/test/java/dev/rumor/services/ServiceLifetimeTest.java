@@ -21,6 +21,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.services.registry.CheckCipher;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.storage.log.SampleData;

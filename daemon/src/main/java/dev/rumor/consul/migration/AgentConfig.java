@@ -1,8 +1,8 @@
 package dev.rumor.consul.migration;
 
-import dev.rumor.consul.AgentSettings;
-import dev.rumor.consul.JsonFields;
+import dev.rumor.consul.definitions.AgentSettings;
 import dev.rumor.consul.migration.MigrationReport.Kind;
+import dev.rumor.consul.syntax.JsonFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.rumor.consul.migration;
 
-import dev.rumor.consul.JsonFields;
 import dev.rumor.consul.migration.MigrationReport.Kind;
+import dev.rumor.consul.syntax.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.rumor.consul.migration;
 
 import dev.rumor.client.Address;
-import dev.rumor.consul.AgentSettings;
-import dev.rumor.consul.JsonFields;
+import dev.rumor.consul.definitions.AgentSettings;
 import dev.rumor.consul.migration.MigrationReport.Kind;
+import dev.rumor.consul.syntax.JsonFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

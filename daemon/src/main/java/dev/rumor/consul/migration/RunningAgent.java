@@ -2,9 +2,9 @@ package dev.rumor.consul.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.consul.JsonFields;
 import dev.rumor.consul.migration.AgentConnection.Answer;
 import dev.rumor.consul.migration.MigrationReport.Kind;
+import dev.rumor.consul.syntax.JsonFields;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import dev.rumor.security.NodeSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;

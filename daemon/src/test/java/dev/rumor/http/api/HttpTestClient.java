@@ -2,11 +2,11 @@ package dev.rumor.http.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.client.Address;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
+import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

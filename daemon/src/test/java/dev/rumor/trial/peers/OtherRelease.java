@@ -1,9 +1,9 @@
 package dev.rumor.trial.peers;
 
-import dev.rumor.RumorCluster;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.LoadType;
+import dev.rumor.commands.RumorCluster;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

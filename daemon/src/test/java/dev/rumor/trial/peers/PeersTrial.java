@@ -1,6 +1,5 @@
 package dev.rumor.trial.peers;
 
-import dev.rumor.RumorCluster;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.DeliveryChecker;
@@ -9,6 +8,7 @@ import dev.rumor.bench.Measurement;
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Metric;
 import dev.rumor.bench.NettyCluster;
+import dev.rumor.commands.RumorCluster;
 import dev.rumor.trial.MachineDescription;
 import java.io.IOException;
 import java.io.PrintWriter;

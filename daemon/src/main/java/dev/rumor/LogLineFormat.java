@@ -1,8 +1,0 @@
-package dev.rumor;
-
-/// The format of the log on standard error.
-public enum LogLineFormat {
-    TEXT,
-    /// One JSON object per line.
-    JSON
-}

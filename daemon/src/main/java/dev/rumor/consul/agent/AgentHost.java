@@ -1,0 +1,19 @@
+package dev.rumor.consul.agent;
+
+import dev.rumor.client.Address;
+import dev.rumor.http.api.Metrics;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// The parts of the daemon outside the node that the paths below `/agent` use.
+///
+/// @param metrics empty if the daemon collects none
+/// @param reload loads the service files, and returns the errors of those that it could not load
+/// @param stop starts to stop the daemon, and makes its instances critical at once
+public record AgentHost(
+        Optional<Address> dns,
+        Optional<Metrics> metrics,
+        Supplier<CompletableFuture<List<String>>> reload,
+        Runnable stop) {}

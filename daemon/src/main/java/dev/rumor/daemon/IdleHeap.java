@@ -1,0 +1,130 @@
+package dev.rumor.daemon;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/// Returns the heap that a daemon has needed for its start or for a load to the system. The JVM shrinks its heap only
+/// after a collection, and an idle daemon allocates too little for one.
+@NullMarked
+public final class IdleHeap {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /// A daemon that allocates less in an interval is idle.
+    private static final long IDLE_BYTES = 1 << 20;
+
+    /// A full collection pauses the daemon. It takes too long if more data than this can be alive.
+    private static final long MAX_OLD_BYTES = 64 << 20;
+
+    /// Loads that alternate with short pauses must not pay for a small heap each time.
+    private static final int INTERVALS_BETWEEN_COLLECTIONS = 15;
+
+    private static final long MIN_GROWTH_BYTES = 8 << 20;
+
+    /// What this class needs from the JVM.
+    interface Heap {
+        /// The bytes that all threads have allocated since the start.
+        long allocated();
+
+        long size();
+
+        /// The objects that have survived collections, including those that have died since.
+        long oldBytes();
+
+        void shrink();
+    }
+
+    private final Heap heap;
+    private long allocated;
+    private long shrunkSize;
+    private int intervalsToWait;
+
+    /// The collector also enlarges the heap of an idle daemon. That must not cause one collection after another.
+    private boolean wasBusy = true;
+
+    public IdleHeap(Heap heap) {
+        this.heap = heap;
+        this.allocated = heap.allocated();
+    }
+
+    /// Call this only if the process belongs to Rumor.
+    static void watch() {
+        Thread.ofPlatform().daemon().name("rumor-heap").start(() -> {
+            try {
+                IdleHeap idle = new IdleHeap(new JvmHeap());
+                while (true) {
+                    Thread.sleep(INTERVAL);
+                    idle.intervalEnded();
+                }
+            } catch (InterruptedException stopped) {
+                // The heap keeps its size.
+            }
+        });
+    }
+
+    public void intervalEnded() {
+        long before = allocated;
+        allocated = heap.allocated();
+        boolean isBusy = allocated - before >= IDLE_BYTES;
+        wasBusy |= isBusy;
+        if (intervalsToWait > 0) {
+            intervalsToWait--;
+        } else if (wasBusy
+                && !isBusy
+                && heap.size() > shrunkSize + MIN_GROWTH_BYTES
+                && heap.oldBytes() <= MAX_OLD_BYTES) {
+            heap.shrink();
+            shrunkSize = heap.size();
+            wasBusy = false;
+            intervalsToWait = INTERVALS_BETWEEN_COLLECTIONS;
+        }
+    }
+
+    public static final class JvmHeap implements Heap {
+        private static final String MIN_FREE = "MinHeapFreeRatio";
+        private static final String MAX_FREE = "MaxHeapFreeRatio";
+
+        private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        @Override
+        public long allocated() {
+            return threads.getTotalThreadAllocatedBytes();
+        }
+
+        @Override
+        public long size() {
+            return Runtime.getRuntime().totalMemory();
+        }
+
+        /// The collectors give these pools different names. Only the pools for young objects have no threshold.
+        @Override
+        public long oldBytes() {
+            long bytes = 0;
+            for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+                if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+                    bytes += pool.getUsage().getUsed();
+                }
+            }
+            return bytes;
+        }
+
+        /// The collector keeps up to 70 % of the heap free. That suits a busy daemon, so it changes only for this
+        /// collection.
+        @Override
+        public void shrink() {
+            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            String minFree = jvm.getVMOption(MIN_FREE).getValue();
+            String maxFree = jvm.getVMOption(MAX_FREE).getValue();
+            jvm.setVMOption(MIN_FREE, "0");
+            jvm.setVMOption(MAX_FREE, "0");
+            System.gc();
+            jvm.setVMOption(MAX_FREE, maxFree);
+            jvm.setVMOption(MIN_FREE, minFree);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.rumor.daemon;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.consul.syntax.JsonFields;
+import dev.rumor.http.api.PlanReader;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// Reads the bodies of `POST /v1/rollouts` and `POST /v1/deployments`.
+@NullMarked
+final class RolloutPlanJson {
+
+    /// A small JSON value needs far more memory than text, so the size of the body is no sufficient limit.
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxTokenCount(16L * RumorClient.MAX_RECORDS)
+                    .build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private RolloutPlanJson() {}
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    static DeployPlan rollout(byte[] body) {
+        JsonFields json = JsonFields.parse(JSON, body);
+        DeployPlan plan = commonFields(json);
+        json.refuseOthers("the fields are changes, stages, soak, tolerate, services and message");
+        return plan;
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    static PlanReader.Deployment deployment(byte[] body) {
+        JsonFields json = JsonFields.parse(JSON, body);
+        // The flags come first, because a change refuses the fields that were not read.
+        Map<String, KeyAttributes> flags = new HashMap<>();
+        for (JsonFields change : json.objects("changes")) {
+            if (change.has("flags")) {
+                flags.put(change.text("key"), KeyAttributes.NONE.withFlags(change.unsigned("flags")));
+            }
+        }
+        DeployPlan plan = commonFields(json)
+                .attributes(flags)
+                .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
+                .allowUntested(json.flag("allow_untested"))
+                .approveAfter(json.integers("approve_after"));
+        List<String> uncheckedSyntax = json.texts("skip_syntax_check");
+        json.refuseOthers(
+                "the fields are changes, stages, soak, tolerate, services, message, prune, deadline,"
+                        + " skip_syntax_check, allow_untested and approve_after",
+                "prune");
+        return new PlanReader.Deployment(
+                json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan, uncheckedSyntax);
+    }
+
+    private static DeployPlan.Prune prune(JsonFields json) {
+        DeployPlan.Prune prune =
+                new DeployPlan.Prune(unicode(json, "prefix"), json.flag("force"), Set.copyOf(json.texts("keep")));
+        json.refuseOthers("the fields of 'prune' are prefix, force and keep");
+        return prune;
+    }
+
+    private static DeployPlan commonFields(JsonFields json) {
+        RolloutPlan plan = new RolloutPlan(
+                json.objects("changes").stream().map(RolloutPlanJson::change).toList(),
+                RolloutStage.parseList(json.has("stages") ? json.text("stages") : RolloutPlan.DEFAULT_STAGES),
+                json.has("soak") ? Quantity.parseTimeout(json.text("soak")) : RolloutPlan.DEFAULT_SOAK,
+                json.integer("tolerate"),
+                unicode(json, "message"));
+        return DeployPlan.of(plan).services(json.texts("services"));
+    }
+
+    private static KeyChange change(JsonFields json) {
+        String key = unicode(json, "key");
+        byte[] text = unicode(json, "value").getBytes(UTF_8);
+        byte[] binary = json.bytes("value_base64");
+        boolean isDeleted = json.flag("deleted");
+        boolean ifAbsent = json.flag("if_absent");
+        String expected = json.text("if_match");
+        json.refuseOthers("the fields of a change are key, value, value_base64, deleted, if_match and if_absent,"
+                + " and in a deployment also flags");
+        if (Collections.frequency(List.of(json.has("value"), json.has("value_base64"), isDeleted), true) != 1) {
+            throw new IllegalArgumentException("a change needs exactly one of 'value', 'value_base64' and 'deleted'");
+        }
+        KeyChange change = isDeleted ? KeyChange.delete(key) : KeyChange.set(key, json.has("value") ? text : binary);
+        if (!json.has("if_match")) {
+            return ifAbsent ? change.ifAbsent() : change;
+        } else if (ifAbsent) {
+            throw new IllegalArgumentException("'if_match' and 'if_absent' cannot be combined");
+        }
+        return change.ifMatch(RecordId.parse(expected));
+    }
+
+    private static String unicode(JsonFields json, String name) {
+        String text = json.text(name);
+        if (!UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("the field '" + name + "' is not valid Unicode");
+        }
+        return text;
+    }
+}
