@@ -64,10 +64,10 @@
     <awaitility.version>4.4.0</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jackson.version>2.23.1</jackson.version>
     <schema.version>3.0.9</schema.version>
-    <!-- The version of Jackson 3 that json-schema-validator uses. -->
-    <jackson-toml.version>3.1.8</jackson-toml.version>
+    <!-- The version that json-schema-validator uses. jackson-core has no managed version, because it would also
+         apply to the applications in compatibility, whose frameworks choose their own. -->
+    <jackson.version>3.1.8</jackson.version>
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
@@ -306,16 +306,6 @@
         <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
@@ -328,7 +318,7 @@
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
-        <version>${jackson-toml.version}</version>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>

@@ -63,7 +63,7 @@ class ReadOrderTest {
                             .body()
                             .lines()
                             .map(line -> RecordId.parse(
-                                    HttpTestClient.json(line).get("id").asText())))
+                                    HttpTestClient.json(line).get("id").asString())))
                     .as(node.name())
                     .containsExactlyElementsOf(broadcast);
         }

@@ -36,7 +36,7 @@ class OptionalLibrariesTest {
                 .toArray(URL[]::new);
         try (FakeDaemon daemon = FakeDaemon.start();
                 URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
-            assertThatThrownBy(() -> loader.loadClass("com.fasterxml.jackson.core.JsonFactory"))
+            assertThatThrownBy(() -> loader.loadClass("tools.jackson.core.json.JsonFactory"))
                     .isInstanceOf(ClassNotFoundException.class);
             UnaryOperator<String> application = (UnaryOperator<String>) loader.loadClass(Application.class.getName())
                     .getConstructor()

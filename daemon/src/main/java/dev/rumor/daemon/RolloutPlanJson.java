@@ -2,9 +2,6 @@ package dev.rumor.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -12,6 +9,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.text.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.http.api.PlanReader;
@@ -22,14 +20,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /// Reads the bodies of `POST /v1/rollouts` and `POST /v1/deployments`.
 @NullMarked
 final class RolloutPlanJson {
 
     /// A small JSON value needs far more memory than text, so the size of the body is no sufficient limit.
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
+    private static final JsonFactory JSON = JsonStreams.builder()
+            .streamReadConstraints(JsonStreams.LIMITS
+                    .rebuild()
                     .maxTokenCount(16L * RumorClient.MAX_RECORDS)
                     .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

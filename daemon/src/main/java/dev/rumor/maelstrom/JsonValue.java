@@ -1,15 +1,8 @@
 package dev.rumor.maelstrom;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import dev.rumor.client.text.JsonStreams;
 import dev.rumor.wire.MalformedException;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// A JSON value. If it is read and written again, numbers have the same digits, and fields have the same order.
 sealed interface JsonValue {
@@ -32,7 +32,7 @@ sealed interface JsonValue {
         }
 
         @Override
-        public void write(JsonGenerator generator) throws IOException {
+        public void write(JsonGenerator generator) {
             generator.writeRawValue(text);
         }
     }
@@ -40,7 +40,7 @@ sealed interface JsonValue {
     record Text(String characters) implements JsonValue {
 
         @Override
-        public void write(JsonGenerator generator) throws IOException {
+        public void write(JsonGenerator generator) {
             generator.writeString(characters);
         }
     }
@@ -48,7 +48,7 @@ sealed interface JsonValue {
     record Array(List<JsonValue> values) implements JsonValue {
 
         @Override
-        public void write(JsonGenerator generator) throws IOException {
+        public void write(JsonGenerator generator) {
             generator.writeStartArray();
             for (JsonValue each : values) {
                 each.write(generator);
@@ -127,10 +127,10 @@ sealed interface JsonValue {
         }
 
         @Override
-        public void write(JsonGenerator generator) throws IOException {
+        public void write(JsonGenerator generator) {
             generator.writeStartObject();
             for (Map.Entry<String, JsonValue> each : values.entrySet()) {
-                generator.writeFieldName(each.getKey());
+                generator.writeName(each.getKey());
                 each.getValue().write(generator);
             }
             generator.writeEndObject();
@@ -150,7 +150,7 @@ sealed interface JsonValue {
     Raw FALSE = new Raw("false");
 
     /// Escapes surrogates, because a single surrogate cannot be encoded in UTF-8.
-    JsonFactory FACTORY = new JsonFactoryBuilder()
+    JsonFactory FACTORY = JsonStreams.builder()
             .highestNonEscapedChar(Character.MIN_SURROGATE - 1)
             .build();
 
@@ -202,20 +202,20 @@ sealed interface JsonValue {
 
     /// @throws MalformedException if the text is not exactly one JSON value
     static JsonValue read(String text) throws MalformedException {
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             JsonValue value = read(parser, parser.nextToken());
             if (parser.nextToken() != null) {
                 throw new MalformedException("unexpected data after the JSON value");
             }
             return value;
-        } catch (JsonProcessingException invalid) {
-            throw new MalformedException("invalid JSON: " + invalid.getOriginalMessage());
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (JacksonException invalid) {
+            // Jackson's remark about the opening bracket has no position, and names only a setting of the parser.
+            String problem = invalid.getOriginalMessage().replaceFirst(" \\([\\w ]+ at \\[Source: .*", "");
+            throw new MalformedException("invalid JSON: " + problem.replace("property name", "field name"));
         }
     }
 
-    private static JsonValue read(JsonParser parser, JsonToken token) throws IOException, MalformedException {
+    private static JsonValue read(JsonParser parser, JsonToken token) throws MalformedException {
         if (token == null) {
             throw new MalformedException("a JSON value is missing");
         }
@@ -235,25 +235,23 @@ sealed interface JsonValue {
                 }
                 yield new Array(values);
             }
-            case VALUE_STRING -> new Text(parser.getText());
+            case VALUE_STRING -> new Text(parser.getString());
             case VALUE_TRUE -> TRUE;
             case VALUE_FALSE -> FALSE;
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_NULL -> new Raw(parser.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_NULL -> new Raw(parser.getString());
             default -> throw new MalformedException("a JSON value is missing");
         };
     }
 
     default String write() {
         StringWriter text = new StringWriter();
-        try (JsonGenerator generator = FACTORY.createGenerator(text)) {
+        try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             write(generator);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return text.toString();
     }
 
-    void write(JsonGenerator generator) throws IOException;
+    void write(JsonGenerator generator);
 
     /// Sorts the fields of all objects, so that equal values have the same text.
     default JsonValue canonical() {

@@ -4,7 +4,6 @@ import static dev.rumor.http.api.HttpTestClient.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.TestCommands;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /// Reads from a node with 5,000 origins, behind an nginx with its default limits.
 @Tag("slow")
@@ -95,7 +95,7 @@ class LongCursorIT {
         startNode();
         lines.addAll(readPage(ORIGINS));
 
-        assertThat(lines.stream().map(line -> json(line).get("payload").asText()))
+        assertThat(lines.stream().map(line -> json(line).get("payload").asString()))
                 .containsExactlyElementsOf(
                         IntStream.range(0, ORIGINS).mapToObj(k -> "job-" + k).toList());
         assertThat(String.join("", lines).length() / ORIGINS)
@@ -117,11 +117,12 @@ class LongCursorIT {
             Iterator<String> lines = stream.iterator();
             assertThat(lines.next()).isEqualTo("id: too-long");
             broadcast("news", "one");
-            assertThat(nextWith("payload", lines).get("cursor_suffix").asText()).hasSizeLessThan(200);
+            assertThat(nextWith("payload", lines).get("cursor_suffix").asString())
+                    .hasSizeLessThan(200);
         }
         broadcast("news", "two");
         try (Stream<String> stream = post("/v1/after/stream?suffixes&topic=news", cursor)) {
-            assertThat(nextWith("payload", stream.iterator()).get("payload").asText())
+            assertThat(nextWith("payload", stream.iterator()).get("payload").asString())
                     .isEqualTo("two");
         }
         HttpRequest browser =
@@ -164,7 +165,7 @@ class LongCursorIT {
     void aClientWithoutSuffixesGetsWholeCursors() throws Exception {
         HttpResponse<String> page = HTTP.send(request("/v1/records?limit=2").build(), BodyHandlers.ofString());
         String second =
-                json(page.body().lines().toList().getLast()).get("cursor").asText();
+                json(page.body().lines().toList().getLast()).get("cursor").asString();
         assertThat(second).hasSizeGreaterThan(LONG).doesNotContain(",");
 
         String file = "@" + Files.writeString(home.resolve("cursor"), second + "\n");
@@ -173,9 +174,9 @@ class LongCursorIT {
                 .lines()
                 .map(line -> json(line))
                 .toList();
-        assertThat(lines).map(line -> line.get("payload").asText()).containsExactly("job-2", "job-3");
-        assertThat(lines.getLast().get("cursor_suffix").asText())
-                .isEqualTo("," + lines.getLast().get("id").asText());
+        assertThat(lines).map(line -> line.get("payload").asString()).containsExactly("job-2", "job-3");
+        assertThat(lines.getLast().get("cursor_suffix").asString())
+                .isEqualTo("," + lines.getLast().get("id").asString());
     }
 
     @Test
@@ -204,8 +205,8 @@ class LongCursorIT {
 
     private void keepCursor(JsonNode data) {
         cursor = data.has("cursor")
-                ? data.get("cursor").asText()
-                : cursor + data.path("cursor_suffix").asText();
+                ? data.get("cursor").asString()
+                : cursor + data.path("cursor_suffix").asString();
     }
 
     /// Reads the events up to one that has this field.

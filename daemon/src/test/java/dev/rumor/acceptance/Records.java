@@ -1,8 +1,5 @@
 package dev.rumor.acceptance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Records by stream, in the order in which they were printed or read.
 record Records(SortedMap<String, List<Record>> byStream) {
@@ -42,7 +42,7 @@ record Records(SortedMap<String, List<Record>> byStream) {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonNode node = json(line);
-                records.add(node.get("id").asText(), node.get("payload").asText());
+                records.add(node.get("id").asString(), node.get("payload").asString());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -52,13 +52,13 @@ record Records(SortedMap<String, List<Record>> byStream) {
 
     /// Returns a field of a JSON object.
     static String field(String object, String name) {
-        return json(object).get(name).asText();
+        return json(object).get(name).asString();
     }
 
     private static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new AssertionError("not JSON: " + text, e);
         }
     }

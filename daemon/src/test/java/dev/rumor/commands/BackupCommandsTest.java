@@ -109,7 +109,7 @@ class BackupCommandsTest {
         for (String each : new String[] {"app/a 1", "app/same 1", "app/ttl 1 --ttl 1h", "app/up 1 --while-up", "b 1"}) {
             run(0, "set " + each);
         }
-        String expires = json(run(0, "get app/ttl --json")).get("expires").asText();
+        String expires = json(run(0, "get app/ttl --json")).get("expires").asString();
         run(0, "backup FILE");
         for (String each :
                 new String[] {"set app/a 2", "set b 2", "set app/new 2", "delete app/flags", "delete app/up"}) {
@@ -134,7 +134,7 @@ class BackupCommandsTest {
                 .isEqualTo("122");
         assertThat(run(0, "export app/flags")).contains("\"consul_flags\":\"7\"");
         assertThat(Instant.parse(
-                        json(run(0, "get app/ttl --json")).get("expires").asText()))
+                        json(run(0, "get app/ttl --json")).get("expires").asString()))
                 .isBetween(
                         Instant.parse(expires).minusSeconds(1),
                         Instant.parse(expires).plusSeconds(120));

@@ -33,7 +33,7 @@ class ConsulCommandTest {
             """);
         String command = HttpTestClient.json(check("--json").endsWithCode(0).actual())
                 .path("command")
-                .asText();
+                .asString();
         assertThat(check().output().replace("\\\n    ", "")).contains(command);
         try (Program shell = Program.start(directory, "sh", "-c", "printf '%s\\n' " + command)) {
             assertThat(shell.exitCode()).isZero();

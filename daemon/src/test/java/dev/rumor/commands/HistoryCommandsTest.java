@@ -76,10 +76,10 @@ class HistoryCommandsTest {
         run(0, "delete --prefix m/ --message prefix");
         assertThat(json(run(0, "revert m/a --message revert --json"))
                         .at("/changes/0/action")
-                        .asText())
+                        .asString())
                 .isEqualTo("add");
         assertThat(run(0, "history m/a --json").lines())
-                .map(line -> json(line).get("message").asText())
+                .map(line -> json(line).get("message").asString())
                 .containsExactly("revert", "prefix", "batch", "delete", "import", "set");
         assertThat(run(0, "history --prefix m/ --limit 2")).hasLineCount(3).contains("m/a", "(deleted)");
     }
@@ -159,7 +159,7 @@ class HistoryCommandsTest {
         assertThat(run(0, "history mark --diff --limit 1")).endsWith("+ mark  \\ufeffa\n");
         String line = run(0, "history mark --json --limit 1");
         assertThat(line).doesNotContain("\u009b", "\u202e");
-        assertThat(json(line).get("message").asText()).isEqualTo("\u009b\u202e");
+        assertThat(json(line).get("message").asString()).isEqualTo("\u009b\u202e");
     }
 
     @Test

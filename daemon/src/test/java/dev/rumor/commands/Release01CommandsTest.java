@@ -3,7 +3,6 @@ package dev.rumor.commands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.http.api.HttpTestClient;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /// Uses the options of release 0.1.
 class Release01CommandsTest {

@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.client.Member;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Starts nodes with the data directories of earlier releases, and compares what the commands print with what these
 /// releases have printed.
@@ -92,7 +92,7 @@ class SampleDataTest {
         assertOldRecords(print(node, "tail", "--json", "--after", cursor, "--limit", "150"), rest);
         assertOldRecords(lines(http.get(node, "/v1/records?after=" + cursor).body()), rest);
         for (int k = 0; k < all.size(); k += 23) {
-            String path = "/v1/records?after=" + all.get(k).get("cursor").asText();
+            String path = "/v1/records?after=" + all.get(k).get("cursor").asString();
             assertOldRecords(lines(http.get(node, path).body()), all.subList(k + 1, all.size()));
         }
         assertOldRecords(lines(http.get(node, "/v1/records/" + id).body()), all.subList(149, 150));
@@ -158,7 +158,7 @@ class SampleDataTest {
 
     private static List<JsonNode> withoutTrimmed(List<JsonNode> records) {
         return records.stream()
-                .filter(each -> !each.get("topic").asText().equals("large"))
+                .filter(each -> !each.get("topic").asString().equals("large"))
                 .toList();
     }
 
@@ -203,12 +203,12 @@ class SampleDataTest {
     private static Map<String, List<String>> byOrigin(List<JsonNode> records, String nameField) {
         return records.stream()
                 .collect(Collectors.groupingBy(
-                        record -> record.path(nameField).asText(),
+                        record -> record.path(nameField).asString(),
                         Collectors.mapping(SampleDataTest::content, Collectors.toList())));
     }
 
     private static String content(JsonNode record) {
-        return RecordId.parse(record.get("id").asText()) + " " + record.get("time") + " " + record.get("topic") + " "
+        return RecordId.parse(record.get("id").asString()) + " " + record.get("time") + " " + record.get("topic") + " "
                 + record.path("payload") + " " + record.path("payload_base64");
     }
 
@@ -301,7 +301,7 @@ class SampleDataTest {
         assertSameFields(print(node, "export"), keys);
         assertSameFields(print(node, "schema", "list", "--json"), expected("schemas.jsonl"));
         assertSameFields(print(node, "rollout", "list", "--json"), expected("rollouts.jsonl"));
-        assertThat(print(node, "service", "list", "--json").getFirst().findValuesAsText("id"))
+        assertThat(print(node, "service", "list", "--json").getFirst().findValuesAsString("id"))
                 .containsExactly("ledger");
         assertSameHistory(node);
     }
@@ -336,7 +336,7 @@ class SampleDataTest {
     private static List<JsonNode> notExpired(List<JsonNode> keys) {
         return keys.stream()
                 .filter(key -> !key.has("expires")
-                        || Instant.parse(key.get("expires").asText()).isAfter(Instant.now()))
+                        || Instant.parse(key.get("expires").asString()).isAfter(Instant.now()))
                 .toList();
     }
 
@@ -437,6 +437,6 @@ class SampleDataTest {
     }
 
     private static List<String> ids(List<JsonNode> records) {
-        return records.stream().map(record -> record.get("id").asText()).toList();
+        return records.stream().map(record -> record.get("id").asString()).toList();
     }
 }

@@ -3,14 +3,11 @@ package dev.rumor.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rumor.client.Address;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.program.ProgramSettings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Sends requests to the Consul API of Rumor or Consul. Paths follow `/v1/`.
 record AgentClient(Address address) {
@@ -33,17 +32,13 @@ record AgentClient(Address address) {
 
     record Answer(int status, String body, String index, boolean isJson) {
         JsonNode json() {
-            try {
-                return JSON.readTree(body);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return JSON.readTree(body);
         }
 
         /// The value at a JSON pointer in each element.
         List<String> each(String pointer) {
             assertThat(status).as(body).isEqualTo(200);
-            return json().valueStream().map(row -> row.at(pointer).asText()).toList();
+            return json().valueStream().map(row -> row.at(pointer).asString()).toList();
         }
     }
 

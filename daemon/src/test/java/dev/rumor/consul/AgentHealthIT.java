@@ -41,7 +41,7 @@ class AgentHealthIT {
         assertThat(port.expect(code, HEALTH + path + "?format=text").body()).isEqualTo(status);
         assertThat(port.expect(code, HEALTH + path, "Accept", "text/plain").body())
                 .isEqualTo(status);
-        assertThat(port.expect(code, HEALTH + path).json().findValuesAsText("AggregatedStatus"))
+        assertThat(port.expect(code, HEALTH + path).json().findValuesAsString("AggregatedStatus"))
                 .contains(status);
     }
 
@@ -59,7 +59,7 @@ class AgentHealthIT {
             assertHealth(port, "name/WEB", 429, "warning");
             port.ok("PUT agent/maintenance?enable=1");
             assertHealth(port, "id/a", 503, "maintenance");
-            assertThat(port.send(HEALTH + "id/b").json().findValuesAsText("CheckID"))
+            assertThat(port.send(HEALTH + "id/b").json().findValuesAsString("CheckID"))
                     .containsExactly("_node_maintenance", "service:b");
         }
     }

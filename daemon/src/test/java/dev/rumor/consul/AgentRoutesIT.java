@@ -3,7 +3,6 @@ package dev.rumor.consul;
 import static dev.rumor.consul.ConsulPort.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.consul.ConsulPort.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /// The paths below `/agent` that describe and control the daemon.
 class AgentRoutesIT {
@@ -37,8 +37,8 @@ class AgentRoutesIT {
             JsonNode self = port.ready()
                     .ok("GET agent/self?ns=default&partition=default")
                     .json();
-            assertThat(self.at("/Config/Version").asText()).isEqualTo("1.21.0");
-            assertThat(self.at("/DebugConfig/DNSAddrs/1").asText())
+            assertThat(self.at("/Config/Version").asString()).isEqualTo("1.21.0");
+            assertThat(self.at("/DebugConfig/DNSAddrs/1").asString())
                     .isEqualTo("udp://" + port.node().dnsAddress().orElseThrow());
             assertThat(self.at("/Stats/consul/leader_addr"))
                     .isEqualTo(port.ok("GET status/leader").json());
@@ -51,7 +51,7 @@ class AgentRoutesIT {
 
             assertThat(port.ok("GET agent/metrics?format=prometheus").body()).contains("\nrumor_members{");
             JsonNode gauges = port.ok("GET agent/metrics").json().get("Gauges");
-            assertThat(gauges.findValuesAsText("Name")).contains("rumor.members", "rumor.records.broadcast");
+            assertThat(gauges.findValuesAsString("Name")).contains("rumor.members", "rumor.records.broadcast");
             assertThat(gauges).allMatch(gauge -> gauge.get("Value").isNumber());
         }
     }
@@ -65,7 +65,7 @@ class AgentRoutesIT {
             assertThat(port.ok("GET agent/services")
                             .json()
                             .at("/web/Datacenter")
-                            .asText())
+                            .asString())
                     .isEqualTo("dc1");
 
             Files.writeString(file, "{");
@@ -94,7 +94,7 @@ class AgentRoutesIT {
     }
 
     private static String after(Answer last) {
-        return "GET agent/service/web?hash=" + last.json().get("ContentHash").asText();
+        return "GET agent/service/web?hash=" + last.json().get("ContentHash").asString();
     }
 
     @Test
@@ -135,7 +135,7 @@ class AgentRoutesIT {
     }
 
     private ConsulPort join(String name, ConsulPort seed) throws IOException {
-        String address = seed.ok("GET status/leader").json().asText();
+        String address = seed.ok("GET status/leader").json().asString();
         ConsulPort port = ConsulPort.start(name, Map.of("seeds", address, "data-dir", "" + directory.resolve(name)));
         awaitStatuses(port.ready(), "1", "1");
         awaitStatuses(seed, "1", "1");
@@ -144,7 +144,7 @@ class AgentRoutesIT {
 
     private static void awaitStatuses(ConsulPort port, String... statuses) {
         EVENTUALLY.untilAsserted(
-                () -> assertThat(port.ok("GET agent/members").json().findValuesAsText("Status"))
+                () -> assertThat(port.ok("GET agent/members").json().findValuesAsString("Status"))
                         .containsExactly(statuses));
     }
 }

@@ -50,7 +50,7 @@ class ConsulCatalogIT {
     }
 
     private AgentClient join(String name, AgentClient seed) throws IOException {
-        return start(name, "seeds=" + seed.get("status/leader").json().asText());
+        return start(name, "seeds=" + seed.get("status/leader").json().asString());
     }
 
     /// Repeats a blocking query like a client. A missed change ends in the timeout of the request.

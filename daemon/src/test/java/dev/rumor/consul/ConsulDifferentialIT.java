@@ -3,8 +3,6 @@ package dev.rumor.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Address;
@@ -26,6 +24,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /// Sends the same requests to Consul and to Rumor, and compares the answers. The system properties
 /// `differential.seed` and `differential.requests` select another sequence.
@@ -99,11 +99,11 @@ class ConsulDifferentialIT {
         if (path.contains(RandomRequests.CURRENT_INDEX)) {
             path = path.replace(
                     RandomRequests.CURRENT_INDEX,
-                    server.get("kv/a").json().at("/0/ModifyIndex").asText("0"));
+                    server.get("kv/a").json().at("/0/ModifyIndex").asString("0"));
         }
         Answer answer = server.send(request.method(), path, request.body()).join();
         if (path.startsWith("event/fire") && !path.contains("other")) {
-            String id = answer.json().get("ID").asText();
+            String id = answer.json().get("ID").asString();
             await().pollDelay(Duration.ZERO)
                     .until(() -> server.get("event/list").body().contains(id));
         }
@@ -140,7 +140,7 @@ class ConsulDifferentialIT {
     private static Object normalised(JsonNode json) {
         if (json.isArray()) {
             return json.valueStream()
-                    .filter(each -> !each.path("Service").asText().equals("consul"))
+                    .filter(each -> !each.path("Service").asString("").equals("consul"))
                     .map(ConsulDifferentialIT::normalised)
                     .collect(Collectors.toCollection(ArrayList::new));
         }
@@ -149,12 +149,12 @@ class ConsulDifferentialIT {
             json.forEachEntry((name, value) ->
                     fields.put(name, INCOMPARABLE.contains(name) ? value.getNodeType() : normalised(value)));
             fields.remove("consul");
-            if (json.path("Service").isTextual()) {
+            if (json.path("Service").isString()) {
                 // Only later versions of Consul name the datacenter in the services of the agent.
-                fields.remove("Datacenter", TextNode.valueOf("dc1"));
+                fields.remove("Datacenter", StringNode.valueOf("dc1"));
             }
             return fields;
         }
-        return json.asText().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? "UUID" : json;
+        return json.asString().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? "UUID" : json;
     }
 }

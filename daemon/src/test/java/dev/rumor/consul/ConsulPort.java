@@ -3,7 +3,6 @@ package dev.rumor.consul;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpTestClient;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import tools.jackson.databind.JsonNode;
 
 /// A daemon in this process, and a client for its Consul API.
 record ConsulPort(DaemonNode node, HttpClient client) implements AutoCloseable {

@@ -55,7 +55,7 @@ class ExternalServicesIT {
     }
 
     private static String seeds(AgentClient seed) {
-        return "seeds=" + seed.get("status/leader").json().asText();
+        return "seeds=" + seed.get("status/leader").json().asString();
     }
 
     private static String onDb(String fields) {

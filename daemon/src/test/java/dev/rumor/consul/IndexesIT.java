@@ -2,7 +2,6 @@ package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /// What clients assume about indexes, beyond the documentation of Consul.
 @Tag("slow")

@@ -142,7 +142,7 @@ class KeysAndEventsIT {
         first.expect(404, "GET kv/t/?keys");
         CompletableFuture<Answer> blocked = second.begin("GET kv/t/?keys&index=" + absent);
         Answer done = first.ok(txn("set t/x", "delete-tree t/", "set t/b", "cas t/a", "get-tree t/"));
-        assertThat(done.json().findValuesAsText("Key")).containsExactly("t/x", "t/b", "t/a", "t/a", "t/b");
+        assertThat(done.json().findValuesAsString("Key")).containsExactly("t/x", "t/b", "t/a", "t/a", "t/b");
         assertThat(blocked.join().body()).isEqualTo("[\"t/a\",\"t/b\"]");
     }
 
@@ -213,7 +213,7 @@ class KeysAndEventsIT {
         assertThat(after.index()).isGreaterThan(keys);
         assertThat(second.ok("GET kv/restart/a").index()).isEqualTo(unchanged);
         Answer list = second.ok("GET event/list?name=restart&index=" + events);
-        assertThat(list.json().findValuesAsText("Payload")).containsExactly("MQ==", "Mg==");
+        assertThat(list.json().findValuesAsString("Payload")).containsExactly("MQ==", "Mg==");
         assertThat(list.index()).isGreaterThan(events);
     }
 
@@ -231,12 +231,12 @@ class KeysAndEventsIT {
                 .map(filter -> first.ok("PUT event/fire/deploy?" + filter)
                         .json()
                         .get("ID")
-                        .asText())
+                        .asString())
                 .toList();
         EVENTUALLY.untilAsserted(() -> {
-            assertThat(first.ok("GET event/list?name=deploy").json().findValuesAsText("ID"))
+            assertThat(first.ok("GET event/list?name=deploy").json().findValuesAsString("ID"))
                     .containsExactly(ids.get(0), ids.get(3));
-            assertThat(second.ok("GET event/list?name=deploy").json().findValuesAsText("ID"))
+            assertThat(second.ok("GET event/list?name=deploy").json().findValuesAsString("ID"))
                     .containsExactly(ids.get(1), ids.get(3));
         });
     }

@@ -2,8 +2,6 @@ package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.deploy.ExternalTool;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Prometheus discovers its targets at node 2, while the instances change at the other nodes.
 @Tag("slow")
@@ -82,11 +82,11 @@ class PrometheusDiscoveryIT {
         List<JsonNode> targets = JSON.readTree(web.get("/api/v1/targets"))
                 .at("/data/activeTargets")
                 .valueStream()
-                .filter(target -> target.path("scrapePool").asText().equals(job))
+                .filter(target -> target.path("scrapePool").asString().equals(job))
                 .toList();
-        assertThat(targets).allMatch(target -> target.path("health").asText().equals("up"));
+        assertThat(targets).allMatch(target -> target.path("health").asString().equals("up"));
         return targets.stream()
-                .map(target -> target.at("/discoveredLabels/" + label).asText())
+                .map(target -> target.at("/discoveredLabels/" + label).asString())
                 .toList();
     }
 }

@@ -3,11 +3,11 @@ package dev.rumor.consul;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.Address;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /// Follows a prefix, and applies a key only if its `ModifyIndex` is above the index of the previous answer.
 public final class StrictWatcher {
@@ -33,9 +33,9 @@ public final class StrictWatcher {
         assertThat(next).isGreaterThanOrEqualTo(index);
         Map<String, String> sent = new HashMap<>();
         for (JsonNode pair : answer.json()) {
-            String key = pair.get("Key").asText().substring(prefix.length());
+            String key = pair.get("Key").asString().substring(prefix.length());
             sent.put(
-                    key, new String(Base64.getDecoder().decode(pair.get("Value").asText()), UTF_8));
+                    key, new String(Base64.getDecoder().decode(pair.get("Value").asString()), UTF_8));
             if (pair.get("ModifyIndex").asLong() > index) {
                 values.put(key, sent.get(key));
             }

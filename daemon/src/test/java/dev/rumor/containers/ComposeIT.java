@@ -140,7 +140,7 @@ class ComposeIT {
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         assertThat(prometheus.rules())
                 .hasSize(20)
-                .allSatisfy(rule -> assertThat(rule.path("health").asText()).isEqualTo("ok"));
+                .allSatisfy(rule -> assertThat(rule.path("health").asString()).isEqualTo("ok"));
     }
 
     /// Waits until each query has had data once.

@@ -1,7 +1,5 @@
 package dev.rumor.containers;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +8,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Queries a running Prometheus server like Grafana does.
 ///
@@ -18,7 +18,7 @@ record Prometheus(String address) {
 
     long targetsUp() {
         return list(get("targets?state=active").path("activeTargets")).stream()
-                .filter(target -> target.path("health").asText().equals("up"))
+                .filter(target -> target.path("health").asString().equals("up"))
                 .count();
     }
 
@@ -34,14 +34,14 @@ record Prometheus(String address) {
         JsonNode series = get("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
                 .path("result");
         return list(series).stream()
-                .map(each -> each.path("value").path(1).asText())
+                .map(each -> each.path("value").path(1).asString())
                 .anyMatch(value -> !value.equals("NaN"));
     }
 
     private JsonNode get(String path) {
         URI uri = URI.create("http://" + address + "/api/v1/" + path);
         try (InputStream response = uri.toURL().openStream()) {
-            return new ObjectMapper().readTree(response).path("data");
+            return new ObjectMapper().readTree(response.readAllBytes()).path("data");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

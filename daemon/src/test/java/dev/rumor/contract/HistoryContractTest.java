@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.ErrorCode;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /// Runs the same cases for the history against the front ends of one node. Each case has its own keys.
 class HistoryContractTest {
@@ -121,9 +121,9 @@ class HistoryContractTest {
         HistoryQuery query = HistoryQuery.ofKey("pages/" + kind).limit(2);
         set(history, query.key(), "1", "2", "3");
         JsonNode first = history.read(query);
-        assertThat(first.findValuesAsText("message")).containsExactly("für 3", "für 2");
-        JsonNode last = history.read(query.page(first.get("next").asText()));
-        assertThat(last.findValuesAsText("value")).containsExactly("1");
+        assertThat(first.findValuesAsString("message")).containsExactly("für 3", "für 2");
+        JsonNode last = history.read(query.page(first.get("next").asString()));
+        assertThat(last.findValuesAsString("value")).containsExactly("1");
         assertThat(last.has("next")).isFalse();
         assertThat(last.get("complete").asBoolean()).isTrue();
     }
@@ -142,7 +142,7 @@ class HistoryContractTest {
         history.revert(toFirst, "back");
         assertThat(values(key)).containsExactly("1");
         history.purge(key);
-        assertThat(history.read(HistoryQuery.ofKey(key)).findValuesAsText("message"))
+        assertThat(history.read(HistoryQuery.ofKey(key)).findValuesAsString("message"))
                 .containsExactly("back");
         assertFails(ErrorCode.NOT_KNOWN, () -> history.revert(toFirst, ""));
     }
@@ -158,14 +158,14 @@ class HistoryContractTest {
         await().until(() -> System.currentTimeMillis() > time.toEpochMilli());
         Revert revert = Revert.ofPrefix(prefix, time);
         set(history, prefix + "a", "new");
-        String outdated = history.plan(revert).get("plan").asText();
+        String outdated = history.plan(revert).get("plan").asString();
         history.write(KeyChange.delete(prefix + "b"), "");
         set(history, prefix + "c", "new");
         assertFails(ErrorCode.CONDITION_FAILED, () -> history.revert(revert.plan(outdated), ""));
         JsonNode plan = history.plan(revert);
-        assertThat(plan.findValuesAsText("action")).containsExactly("change", "add", "delete");
+        assertThat(plan.findValuesAsString("action")).containsExactly("change", "add", "delete");
         assertThat(values(prefix)).containsExactly("new", "new");
-        assertThat(history.revert(revert.plan(plan.get("plan").asText()), "").has("id"))
+        assertThat(history.revert(revert.plan(plan.get("plan").asString()), "").has("id"))
                 .isTrue();
         assertThat(values(prefix)).containsExactly("old a", "old b");
         assertThat(history.revert(revert, "").has("id")).isFalse();
@@ -184,7 +184,7 @@ class HistoryContractTest {
         set(history, prefix + "beat", "abcdefghij".split(""));
         Revert revert = Revert.ofPrefix("", time);
         assertFails(ErrorCode.NOT_KNOWN, () -> history.plan(revert));
-        String plan = history.plan(revert, true).get("plan").asText();
+        String plan = history.plan(revert, true).get("plan").asString();
         set(history, prefix + "beat", "last");
         assertThat(history.revert(revert.plan(plan), true, "").get("skipped"))
                 .hasToString("{\"count\":1,\"keys\":[\"" + prefix + "beat\"],\"unnamed\":false}");
@@ -212,8 +212,8 @@ class HistoryContractTest {
         set(app, "hidden/a", "secret", "other secret");
         set(app, "own/a", "1");
         JsonNode all = app.read(HistoryQuery.ofPrefix(""));
-        assertThat(all.findValuesAsText("key")).containsOnly("shown/a", "own/a");
-        assertThat(all.at("/entries/0/author").asText()).isEqualTo("app");
+        assertThat(all.findValuesAsString("key")).containsOnly("shown/a", "own/a");
+        assertThat(all.at("/entries/0/author").asString()).isEqualTo("app");
         assertThat(all.at("/entries/0/author_verified").asBoolean()).isTrue();
         assertFails(ErrorCode.DENIED, () -> app.read(HistoryQuery.ofKey("hidden/a")));
         assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofKey("hidden/a")));

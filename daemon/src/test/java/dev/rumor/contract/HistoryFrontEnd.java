@@ -3,7 +3,6 @@ package dev.rumor.contract;
 import static dev.rumor.contract.HttpFrontEnd.encode;
 import static dev.rumor.http.api.HttpTestClient.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
@@ -14,6 +13,7 @@ import dev.rumor.client.text.HistoryJson;
 import dev.rumor.node.Rumor;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /// The requests about earlier values that all front ends have. Results are JSON, and an exception has the field `code`.
 interface HistoryFrontEnd {

@@ -3,7 +3,6 @@ package dev.rumor.contract;
 import static dev.rumor.http.api.HttpTestClient.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// @param bearer empty without security
 record HttpFrontEnd(HttpClient client, Address address, String bearer) implements FrontEnd {
@@ -42,8 +42,8 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
         if (response.statusCode() >= 400) {
             JsonNode problem = json(response.body().collect(Collectors.joining()));
             throw new Failure(
-                    ErrorCode.valueOf(problem.get("code").asText().toUpperCase(Locale.ROOT)),
-                    problem.get("detail").asText());
+                    ErrorCode.valueOf(problem.get("code").asString().toUpperCase(Locale.ROOT)),
+                    problem.get("detail").asString());
         }
         return response.body();
     }
@@ -64,7 +64,7 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
     }
 
     private static String text(JsonNode value) {
-        return value.get("key").asText() + "=" + value.path("value").asText();
+        return value.get("key").asString() + "=" + value.path("value").asString();
     }
 
     @Override
@@ -78,7 +78,7 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
                                 ? request.DELETE()
                                 : request.PUT(BodyPublishers.ofByteArray(change.value())))
                 .get("id")
-                .asText());
+                .asString());
     }
 
     @Override
@@ -122,12 +122,12 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
     public RecordId broadcast(String topic, String payload, Wait wait) {
         HttpRequest.Builder request = request("broadcast?topic=" + encode(topic) + "&" + parameter(wait));
         return RecordId.parse(
-                object(request.POST(BodyPublishers.ofString(payload))).get("id").asText());
+                object(request.POST(BodyPublishers.ofString(payload))).get("id").asString());
     }
 
     @Override
     public String readFirst(String cursor) {
-        return object(request("records?after=" + encode(cursor))).get("payload").asText();
+        return object(request("records?after=" + encode(cursor))).get("payload").asString();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.rumor.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// A file in `deploy/grafana/dashboards`.
 public record GrafanaDashboard(String file, JsonNode json) {
@@ -26,18 +26,14 @@ public record GrafanaDashboard(String file, JsonNode json) {
     }
 
     private static GrafanaDashboard read(Path file) {
-        try {
-            return new GrafanaDashboard(file.getFileName().toString(), new ObjectMapper().readTree(file.toFile()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new GrafanaDashboard(file.getFileName().toString(), new ObjectMapper().readTree(file.toFile()));
     }
 
     /// All panels except rows.
     List<JsonNode> panels() {
         List<JsonNode> panels = new ArrayList<>();
         json.path("panels").forEach(panels::add);
-        panels.removeIf(each -> each.path("type").asText().equals("row"));
+        panels.removeIf(each -> each.path("type").asString().equals("row"));
         return panels;
     }
 
@@ -55,13 +51,13 @@ public record GrafanaDashboard(String file, JsonNode json) {
         for (JsonNode panel : panels()) {
             panel.path("targets")
                     .forEach(target -> queries.add(query(
-                            panel.path("title").asText(), target.path("expr").asText(), job)));
+                            panel.path("title").asString(), target.path("expr").asString(), job)));
         }
         for (JsonNode variable : variables()) {
-            if (variable.path("type").asText().equals("query")) {
-                String values = variable.path("query").path("query").asText();
+            if (variable.path("type").asString().equals("query")) {
+                String values = variable.path("query").path("query").asString();
                 String series = values.replaceFirst("label_values\\((.*), (\\w+)\\)", "count by ($2) ($1)");
-                queries.add(query(variable.path("name").asText(), series, job));
+                queries.add(query(variable.path("name").asString(), series, job));
             }
         }
         return queries;

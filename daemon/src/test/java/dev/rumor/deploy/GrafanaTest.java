@@ -2,13 +2,13 @@ package dev.rumor.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /// Checks the files in `deploy/grafana/dashboards`. `ComposeIT` runs their queries.
 class GrafanaTest {
@@ -20,20 +20,20 @@ class GrafanaTest {
     @ParameterizedTest
     @MethodSource("all")
     void theUidOfADashboardIsItsFileName(GrafanaDashboard dashboard) {
-        assertThat(dashboard.json().path("uid").asText())
+        assertThat(dashboard.json().path("uid").asString())
                 .isEqualTo("rumor-" + dashboard.file().replace(".json", ""));
         assertThat(dashboard.json().path("schemaVersion").asInt()).isPositive();
-        assertThat(dashboard.json().path("title").asText()).startsWith("Rumor");
+        assertThat(dashboard.json().path("title").asString()).startsWith("Rumor");
     }
 
     @ParameterizedTest
     @MethodSource("all")
     void everyPanelHasAnIdATitleAUnitAndADescription(GrafanaDashboard dashboard) {
-        assertThat(dashboard.json().path("panels").findValuesAsText("id")).doesNotHaveDuplicates();
+        assertThat(dashboard.json().path("panels").findValuesAsString("id")).doesNotHaveDuplicates();
         assertThat(dashboard.panels()).allSatisfy(panel -> {
-            assertThat(panel.path("title").asText()).isNotBlank();
-            assertThat(panel.path("description").asText()).endsWith(".");
-            assertThat(panel.findValuesAsText("unit")).hasSize(1);
+            assertThat(panel.path("title").asString()).isNotBlank();
+            assertThat(panel.path("description").asString()).endsWith(".");
+            assertThat(panel.findValuesAsString("unit")).hasSize(1);
             assertThat(panel.path("targets")).isNotEmpty();
         });
     }
@@ -48,8 +48,8 @@ class GrafanaTest {
                 .toList();
         assertThat(sources)
                 .isNotEmpty()
-                .allSatisfy(source -> assertThat(source.path("uid").asText()).isEqualTo("${datasource}"));
-        assertThat(dashboard.variables().getFirst().path("type").asText()).isEqualTo("datasource");
+                .allSatisfy(source -> assertThat(source.path("uid").asString()).isEqualTo("${datasource}"));
+        assertThat(dashboard.variables().getFirst().path("type").asString()).isEqualTo("datasource");
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class GrafanaTest {
                 for (int y = 0; y < position.path("h").asInt(); y++) {
                     String cell = (position.path("x").asInt() + x) + ":"
                             + (position.path("y").asInt() + y);
-                    String title = panel.path("title").asText();
+                    String title = panel.path("title").asString();
                     assertThat(titles.put(cell, title))
                             .as(title + " overlaps another panel")
                             .isNull();

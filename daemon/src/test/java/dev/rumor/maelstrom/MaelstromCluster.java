@@ -1,12 +1,5 @@
 package dev.rumor.maelstrom;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.host.ProtocolNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +11,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Runs several Maelstrom hosts with one client in virtual time. Messages arrive immediately, or not at all if
 /// [#dropIf] selects them. Output lines are checked as strictly as Maelstrom checks them.
@@ -96,7 +96,7 @@ final class MaelstromCluster {
             JsonNode reply = send(name, line("c1", name, body.toString()));
             assertEquals(body.get("msg_id"), reply.get("in_reply_to"));
             return reply;
-        } catch (JsonProcessingException invalid) {
+        } catch (JacksonException invalid) {
             throw new IllegalArgumentException(request, invalid);
         }
     }
@@ -126,15 +126,15 @@ final class MaelstromCluster {
         try {
             JsonNode message = JSON.readTree(line);
             assertEquals(JSON.readTree("[\"src\",\"dest\",\"body\"]"), JSON.valueToTree(fields(message)));
-            (message.get("dest").asText().startsWith("c") ? replies : pending).add(message);
-        } catch (JsonProcessingException invalid) {
+            (message.get("dest").asString().startsWith("c") ? replies : pending).add(message);
+        } catch (JacksonException invalid) {
             throw new AssertionError("not JSON: " + line, invalid);
         }
     }
 
     private static List<String> fields(JsonNode message) {
         List<String> names = new ArrayList<>();
-        message.fieldNames().forEachRemaining(names::add);
+        message.propertyNames().forEach(names::add);
         return names;
     }
 
@@ -143,7 +143,7 @@ final class MaelstromCluster {
             JsonNode message = pending.removeFirst();
             gossip.add(message);
             if (!isDropped.test(message)) {
-                hosts.get(message.get("dest").asText()).receive(message.toString(), now);
+                hosts.get(message.get("dest").asString()).receive(message.toString(), now);
             }
         }
     }

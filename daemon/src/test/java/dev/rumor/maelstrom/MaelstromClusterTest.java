@@ -26,7 +26,7 @@ class MaelstromClusterTest {
         five.request("n3", "{'type':'broadcast','message':17}");
         assertThat(five.gossip())
                 .hasSize(4)
-                .extracting(each -> each.get("src").asText())
+                .extracting(each -> each.get("src").asString())
                 .containsOnly("n3");
         assertAllRead(five, "[17]");
     }
@@ -62,7 +62,7 @@ class MaelstromClusterTest {
     @Test
     void lostMessagesAreRepaired() {
         MaelstromCluster three = MaelstromCluster.of(3).init();
-        three.dropIf(message -> message.get("dest").asText().equals("n2"));
+        three.dropIf(message -> message.get("dest").asString().equals("n2"));
         IntStream.range(0, 5).forEach(k -> three.request("n1", "{'type':'add','element':" + k + "}"));
         assertThat(three.request("n2", "{'type':'read'}").get("value").asInt()).isZero();
         three.dropIf(message -> false);
@@ -97,7 +97,7 @@ class MaelstromClusterTest {
         five.request("n3", "{'type':'broadcast','message':2}");
         five.advance(Duration.ofMillis(600));
         assertThat(five.gossip())
-                .filteredOn(message -> message.get("dest").asText().equals("n5"))
+                .filteredOn(message -> message.get("dest").asString().equals("n5"))
                 .singleElement()
                 .satisfies(message -> {
                     assertThat(message.findValues("forwarded")).hasSize(1);

@@ -2,9 +2,6 @@ package dev.rumor.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +10,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.StringNode;
 
 class MaelstromHostTest {
 
@@ -27,7 +27,7 @@ class MaelstromHostTest {
     void echoReturnsTheValueUnchanged() {
         for (String value : List.of("'hello'", "7", "null", "{'b':[1,2.50],'a':{}}", "'\\ud83d\\ude42 \\\\'")) {
             JsonNode reply = single.request("n1", "{'type':'echo','echo':" + value + "}");
-            assertThat(reply.get("type").asText()).isEqualTo("echo_ok");
+            assertThat(reply.get("type").asString()).isEqualTo("echo_ok");
             assertThat(reply.get("echo")).hasToString(value.replace('\'', '"').replace("\\ud83d\\ude42", "🙂"));
             assertThat(reply).hasSize(3);
         }
@@ -49,7 +49,7 @@ class MaelstromHostTest {
     private static String id(MaelstromCluster cluster, String name) {
         JsonNode reply = cluster.request(name, "{'type':'generate'}");
         assertThat(reply).hasSize(3);
-        return reply.get("id").asText();
+        return reply.get("id").asString();
     }
 
     // --- broadcast
@@ -67,7 +67,7 @@ class MaelstromHostTest {
         for (String value : List.of("1", "2", "1", "-9007199254740993", "123456789012345678901234567890")) {
             assertThat(single.request("n1", "{'type':'broadcast','message':" + value + "}"))
                     .hasSize(2)
-                    .contains(new TextNode("broadcast_ok"));
+                    .contains(new StringNode("broadcast_ok"));
         }
         assertThat(single.request("n1", "{'type':'read'}").get("messages"))
                 .hasToString("[1,2,-9007199254740993,123456789012345678901234567890]");
@@ -109,7 +109,7 @@ class MaelstromHostTest {
     @Test
     void aGCounterRejectsNegativeDeltas() {
         MaelstromCluster counter = MaelstromCluster.of(1, Workload.G_COUNTER).init();
-        assertThat(counter.request("n1", "{'type':'add','delta':3}").get("type").asText())
+        assertThat(counter.request("n1", "{'type':'add','delta':3}").get("type").asString())
                 .isEqualTo("add_ok");
         assertRefused(counter.request("n1", "{'type':'add','delta':-1}"), 12, "must not be negative: -1");
         assertThat(counter.request("n1", "{'type':'read'}").get("value")).hasToString("3");
@@ -128,7 +128,7 @@ class MaelstromHostTest {
 
     private static String transact(MaelstromCluster cluster, String name, String operations) {
         JsonNode reply = cluster.request(name, "{'type':'txn','txn':" + operations + "}");
-        assertThat(reply.get("type").asText()).isEqualTo("txn_ok");
+        assertThat(reply.get("type").asString()).isEqualTo("txn_ok");
         assertThat(reply).hasSize(3);
         return reply.get("txn").toString().replace('"', '\'');
     }
@@ -158,7 +158,7 @@ class MaelstromHostTest {
                 .hasSize(2)
                 .allSatisfy(message -> assertThat(message.findValue("records"))
                         .singleElement()
-                        .extracting(JsonNode::asText)
+                        .extracting(JsonNode::asString)
                         .asString()
                         .startsWith("{\"write\":{\"1\":6,\"2\":7},\"timestamp\":"));
     }
@@ -329,7 +329,7 @@ class MaelstromHostTest {
     void aMalformedInitFailsAndCanBeRepeated(String init) {
         MaelstromCluster uninitialized = MaelstromCluster.of(1);
         assertRefused(uninitialized.request("n1", init), 12, "");
-        assertThat(uninitialized.init("n1").get("type").asText()).isEqualTo("init_ok");
+        assertThat(uninitialized.init("n1").get("type").asString()).isEqualTo("init_ok");
     }
 
     @ParameterizedTest
@@ -382,8 +382,8 @@ class MaelstromHostTest {
     }
 
     private static void assertRefused(JsonNode reply, int code, String text) {
-        assertThat(reply.get("type").asText()).isEqualTo("error");
+        assertThat(reply.get("type").asString()).isEqualTo("error");
         assertThat(reply.get("code").asInt()).isEqualTo(code);
-        assertThat(reply.get("text").asText()).contains(text);
+        assertThat(reply.get("text").asString()).contains(text);
     }
 }

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class LoggingTest {
 
@@ -48,7 +48,7 @@ class LoggingTest {
     void aJsonEventIsOneLineOfValidJson() throws IOException {
         String line = line(LogLineFormat.JSON, new IllegalStateException(CONTROL_CHARACTERS));
         assertThat(line).matches("[^\\p{Cc}]+\n");
-        assertThat(new ObjectMapper().readTree(line).get("message").asText()).isEqualTo(CONTROL_CHARACTERS);
+        assertThat(new ObjectMapper().readTree(line).get("message").asString()).isEqualTo(CONTROL_CHARACTERS);
     }
 
     @Test

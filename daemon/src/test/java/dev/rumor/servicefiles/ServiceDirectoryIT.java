@@ -230,7 +230,7 @@ class ServiceDirectoryIT {
     private void awaitServices(Rumor node, String... names) {
         await().untilAsserted(() -> assertThat(
                         HttpTestClient.json(http.get(node, "/v1/services").body()))
-                .extracting(instance -> instance.path("name").asText())
+                .extracting(instance -> instance.path("name").asString())
                 .containsExactly(names));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /// Reads all nodes every 100 ms after the network was healed, until they return the same values. These reads are
 /// not operations of the run.

@@ -1,6 +1,5 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import dev.rumor.workbench.TestWorkload.Operation.Outcome;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// Checks the history of a run. It finds all errors that Maelstrom finds, and some that Maelstrom misses: values
 /// that were returned twice or never written, and nodes that return different values at the end.
@@ -168,7 +168,7 @@ final class HistoryChecker {
     private static boolean isStored(Operation send, JsonNode logs) {
         JsonNode value = send.request().value();
         JsonNode message =
-                logs.path(value.path("key").asText()).path(send.result().asInt());
+                logs.path(value.path("key").asString()).path(send.result().asInt(0));
         return message.toString().equals("[" + send.result() + "," + value.path("msg") + "]");
     }
 

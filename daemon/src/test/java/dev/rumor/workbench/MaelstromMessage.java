@@ -1,13 +1,13 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A message of the Maelstrom protocol.
 public record MaelstromMessage(String src, String dest, ObjectNode body) {
@@ -33,7 +33,7 @@ public record MaelstromMessage(String src, String dest, ObjectNode body) {
     public static MaelstromMessage parse(String line) throws InvalidMessageException {
         try {
             return of(MAPPER.readTree(line));
-        } catch (JsonProcessingException notJson) {
+        } catch (JacksonException notJson) {
             throw new InvalidMessageException("not JSON (" + notJson.getOriginalMessage() + ")");
         }
     }
@@ -47,7 +47,7 @@ public record MaelstromMessage(String src, String dest, ObjectNode body) {
                 throw new InvalidMessageException("the key '" + field.getKey() + "' is not allowed");
             }
         }
-        if (!envelope.path("src").isTextual() || !envelope.path("dest").isTextual()) {
+        if (!envelope.path("src").isString() || !envelope.path("dest").isString()) {
             throw new InvalidMessageException("src and dest must be strings");
         }
         if (envelope.has("id") && !envelope.path("id").isIntegralNumber()) {
@@ -57,7 +57,7 @@ public record MaelstromMessage(String src, String dest, ObjectNode body) {
             throw new InvalidMessageException("body must be an object");
         }
         return new MaelstromMessage(
-                envelope.path("src").textValue(), envelope.path("dest").textValue(), body);
+                envelope.path("src").stringValue(), envelope.path("dest").stringValue(), body);
     }
 
     /// @param id the number that Maelstrom assigns to the message

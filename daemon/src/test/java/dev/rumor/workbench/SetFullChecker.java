@@ -1,6 +1,5 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /// An implementation of Jepsen's checker `set-full`. It measures how long reads still miss a value after the
 /// value is known.

@@ -2,12 +2,12 @@ package dev.rumor.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import dev.rumor.workbench.TestWorkload.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ArrayNode;
 
 /// Times are in milliseconds.
 class SetFullCheckerTest {

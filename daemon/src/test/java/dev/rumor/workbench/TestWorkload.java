@@ -2,13 +2,13 @@ package dev.rumor.workbench;
 
 import static dev.rumor.workbench.MaelstromMessage.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The requests of clients, and the rules for their replies.
 public enum TestWorkload {
@@ -47,7 +47,7 @@ public enum TestWorkload {
 
         /// The reason why Maelstrom's schema rejects this reply.
         Optional<String> invalidReply(ObjectNode reply) {
-            if (!reply.path("type").asText().equals(type + "_ok")) {
+            if (!reply.path("type").asString().equals(type + "_ok")) {
                 return Optional.of("its type is not " + type + "_ok");
             }
             if (!replyField.isEmpty() && !reply.has(replyField)) {
@@ -107,7 +107,7 @@ public enum TestWorkload {
             return read();
         }
         return switch (this) {
-            case ECHO -> new Request(writeType, "echo", JSON.textNode("Please echo " + number), "echo");
+            case ECHO -> new Request(writeType, "echo", JSON.stringNode("Please echo " + number), "echo");
             case UNIQUE_IDS -> new Request(writeType, "", null, "id");
             case BROADCAST -> new Request(writeType, "message", JSON.numberNode(number), "");
             case G_SET -> new Request(writeType, "element", JSON.numberNode(number), "");

@@ -1,6 +1,5 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import dev.rumor.workbench.TestWorkload.Operation.Outcome;
 import java.util.ArrayDeque;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /// Checks that transactions on registers are read committed. Each value must be written only once.
 ///
@@ -27,7 +27,7 @@ final class TransactionChecker {
             List<Step> steps = new ArrayList<>();
             for (JsonNode each : transaction) {
                 steps.add(new Step(
-                        each.path(0).asText().equals("w"),
+                        each.path(0).asString().equals("w"),
                         each.path(1).toString(),
                         each.path(2).toString()));
             }

@@ -2,9 +2,6 @@ package dev.rumor.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rumor.workbench.TestWorkload.Operation;
 import dev.rumor.workbench.TestWorkload.Operation.Outcome;
 import java.util.ArrayList;
@@ -12,6 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class TransactionCheckerTest {
 
@@ -76,7 +76,7 @@ class TransactionCheckerTest {
         String array = "[" + operations.replace(' ', ',').replaceAll("[rw]", "\"$0\"") + "]";
         try {
             return new ObjectMapper().readTree(array);
-        } catch (JsonProcessingException invalid) {
+        } catch (JacksonException invalid) {
             throw new IllegalArgumentException(operations, invalid);
         }
     }

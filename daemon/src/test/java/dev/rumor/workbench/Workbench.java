@@ -2,8 +2,6 @@ package dev.rumor.workbench;
 
 import static dev.rumor.workbench.MaelstromMessage.JSON;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Tests nodes like Maelstrom: starts them, runs clients that use them over a slow and sometimes partitioned
 /// network, and checks the replies.
@@ -197,11 +197,11 @@ public final class Workbench {
 
         /// Sends a request that the node must answer before the run can continue.
         void initialize(ObjectNode body, Duration timeout, Runnable onSuccess) {
-            String type = body.path("type").asText();
+            String type = body.path("type").asString();
             WorkbenchClient client = newClient();
             client.request(name, body, timeout, reply -> {
                 client.close();
-                if (reply.isPresent() && reply.get().path("type").asText().equals(type + "_ok")) {
+                if (reply.isPresent() && reply.get().path("type").asString().equals(type + "_ok")) {
                     onSuccess.run();
                 } else {
                     String answer = reply.map(ObjectNode::toString).orElse("nothing for " + timeout.toSeconds() + " s");

@@ -1,9 +1,9 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Sends one request at a time. Late replies to earlier requests are ignored.
 final class WorkbenchClient {

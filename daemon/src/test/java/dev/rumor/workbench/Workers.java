@@ -1,6 +1,5 @@
 package dev.rumor.workbench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.workbench.TestWorkload.Operation;
 import dev.rumor.workbench.TestWorkload.Operation.Outcome;
 import dev.rumor.workbench.TestWorkload.Request;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Runs the operations of a run with one client per node. Each client runs one operation at a time.
 final class Workers {
@@ -138,7 +138,7 @@ final class Workers {
         }
 
         private Outcome outcome(Request request, ObjectNode body) {
-            if (body.path("type").asText().equals("error")) {
+            if (body.path("type").asString().equals("error")) {
                 return settings.workload.isDefiniteError(body.path("code").asInt()) ? Outcome.FAILED : Outcome.UNKNOWN;
             }
             Optional<String> error = request.invalidReply(body);

@@ -1,24 +1,22 @@
 package dev.rumor.client.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /// A JSON object for output. Its fields keep the order in which they were added.
 ///
 /// This class needs Jackson, which is optional for users of the library. Only the commands and the daemon may use it.
 public final class JsonObject {
 
-    private static final JsonFactory JSON = new JsonFactoryBuilder()
+    private static final JsonFactory JSON = JsonStreams.builder()
             .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
             .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
             .characterEscapes(new Escapes())
@@ -72,19 +70,17 @@ public final class JsonObject {
 
     private static String text(Object value) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             write(json, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return text.toString();
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
+    private static void write(JsonGenerator json, Object value) {
         if (value instanceof JsonObject object) {
             json.writeStartObject();
             for (Field field : object.fields) {
-                json.writeFieldName(field.name);
+                json.writeName(field.name);
                 write(json, field.value);
             }
             json.writeEndObject();
@@ -95,7 +91,7 @@ public final class JsonObject {
             }
             json.writeEndArray();
         } else {
-            json.writeObject(value);
+            JsonStreams.writeScalar(json, value);
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.rumor.consul.definitions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -11,9 +10,9 @@ import dev.rumor.consul.syntax.GoDuration;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.consul.syntax.JsonShape;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
 
 /// Reads a check of an external node. Terraform compares its definition with the configuration, so the definition is
 /// kept although it never runs. Unknown fields are ignored, as in Consul.
@@ -45,26 +44,26 @@ public final class StatedCheckJson {
     }
 
     /// Uses Consul's spelling, and leaves out zero values.
-    private static void copy(JsonFields definition, JsonGenerator out) throws IOException {
+    private static void copy(JsonFields definition, JsonGenerator out) {
         out.writeStartObject();
         for (String name : List.of("HTTP", "Method", "Body", "TLSServerName", "TCP", "UDP", "GRPC", "H2PING")) {
             if (!definition.text(name).isEmpty()) {
-                out.writeStringField(name, definition.text(name));
+                out.writeStringProperty(name, definition.text(name));
             }
         }
         for (String name : List.of("TLSSkipVerify", "DisableRedirects", "TCPUseTLS", "GRPCUseTLS", "H2PingUseTLS")) {
             if (definition.flag(name)) {
-                out.writeBooleanField(name, true);
+                out.writeBooleanProperty(name, true);
             }
         }
         for (String name : List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")) {
             Duration value = definition.duration(name);
             if (value.isPositive()) {
-                out.writeStringField(name, GoDuration.format(value));
+                out.writeStringProperty(name, GoDuration.format(value));
             }
         }
         if (!definition.textsMap("Header").isEmpty()) {
-            out.writeFieldName("Header");
+            out.writeName("Header");
             new JsonShape.MapOf<>(JsonShape.TEXTS).write(out, definition.textsMap("Header"));
         }
         out.writeEndObject();

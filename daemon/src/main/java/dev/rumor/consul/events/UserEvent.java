@@ -1,17 +1,16 @@
 package dev.rumor.consul.events;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.consul.syntax.BoundedRegex;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.http.HttpError;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import tools.jackson.core.JsonGenerator;
 
 /// An event of `consul event`. Its JSON is also the payload of the broadcast.
 record UserEvent(UUID id, String name, byte[] payload, String nodeFilter, String serviceFilter, String tagFilter) {
@@ -76,16 +75,16 @@ record UserEvent(UUID id, String name, byte[] payload, String nodeFilter, String
                         || catalog.instancesOf(catalog.self()).stream().anyMatch(matches));
     }
 
-    void write(JsonGenerator json) throws IOException {
+    void write(JsonGenerator json) {
         json.writeStartObject();
-        json.writeStringField("ID", id.toString());
-        json.writeStringField("Name", name);
+        json.writeStringProperty("ID", id.toString());
+        json.writeStringProperty("Name", name);
         JsonBytes.writeBytes(json, "Payload", payload);
-        json.writeStringField("NodeFilter", nodeFilter);
-        json.writeStringField("ServiceFilter", serviceFilter);
-        json.writeStringField("TagFilter", tagFilter);
-        json.writeNumberField("Version", 1);
-        json.writeFieldName("LTime");
+        json.writeStringProperty("NodeFilter", nodeFilter);
+        json.writeStringProperty("ServiceFilter", serviceFilter);
+        json.writeStringProperty("TagFilter", tagFilter);
+        json.writeNumberProperty("Version", 1);
+        json.writeName("LTime");
         json.writeNumber(Long.toUnsignedString(index()));
         json.writeEndObject();
     }

@@ -1,13 +1,12 @@
 package dev.rumor.consul.kv;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
 import dev.rumor.consul.index.ContentHash;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.consul.syntax.JsonBytes;
-import java.io.IOException;
 import java.time.Instant;
+import tools.jackson.core.JsonGenerator;
 
 /// A key as Consul shows it.
 ///
@@ -28,11 +27,11 @@ record KeyPair(String key, byte[] value, long flags, Instant written, long hash)
         return new KeyPair(key, new byte[0], flags, written, hash);
     }
 
-    void write(JsonGenerator json, ContentVersion version) throws IOException {
+    void write(JsonGenerator json, ContentVersion version) {
         json.writeStartObject();
-        json.writeNumberField("LockIndex", 0);
-        json.writeStringField("Key", key);
-        json.writeFieldName("Flags");
+        json.writeNumberProperty("LockIndex", 0);
+        json.writeStringProperty("Key", key);
+        json.writeName("Flags");
         json.writeNumber(Long.toUnsignedString(flags));
         JsonBytes.writeBytes(json, "Value", value);
         JsonBytes.writeIndexes(json, version);

@@ -1,6 +1,5 @@
 package dev.rumor.consul.kv;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
 import dev.rumor.client.AttributedValue;
@@ -16,12 +15,12 @@ import dev.rumor.consul.query.ConsulRequest;
 import dev.rumor.consul.query.QueryResult;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.http.Worker;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import tools.jackson.core.JsonGenerator;
 
 /// A read of `/v1/kv`.
 record KeyQuery(Session session, Rights rights, Indexes indexes, String key, Form form, String separator)
@@ -166,7 +165,7 @@ record KeyQuery(Session session, Rights rights, Indexes indexes, String key, For
             return QueryResult.json(body, keys.numbering().result(id(), hash, written));
         }
 
-        private void add(KeyPair pair, JsonGenerator json) throws IOException {
+        private void add(KeyPair pair, JsonGenerator json) {
             written = pair.written().isAfter(written) ? pair.written() : written;
             hash = ContentHash.add(hash, pair.hash());
             if (form == Form.PAIRS) {

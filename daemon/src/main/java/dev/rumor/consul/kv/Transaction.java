@@ -1,6 +1,5 @@
 package dev.rumor.consul.kv;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
@@ -15,7 +14,6 @@ import dev.rumor.consul.index.Indexes;
 import dev.rumor.consul.syntax.JsonBytes;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
 
 /// Evaluates operations on the keys of one moment. Each operation sees the effects of the earlier ones. The texts
 /// of the errors are those of Consul.
@@ -243,10 +242,10 @@ final class Transaction {
                 writeErrors(json);
             }
             if (isReadOnly) {
-                json.writeNumberField("Index", 0);
-                json.writeNumberField("LastContact", 0);
-                json.writeBooleanField("KnownLeader", true);
-                json.writeStringField("ConsistencyLevel", "");
+                json.writeNumberProperty("Index", 0);
+                json.writeNumberProperty("LastContact", 0);
+                json.writeBooleanProperty("KnownLeader", true);
+                json.writeStringProperty("ConsistencyLevel", "");
             }
             json.writeEndObject();
         });
@@ -254,25 +253,25 @@ final class Transaction {
         return new ApiResponse.Full(isSuccessful() ? 200 : 409, ApiResponse.JSON, headers, body);
     }
 
-    private void writeResults(JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("Results");
+    private void writeResults(JsonGenerator json) {
+        json.writeArrayPropertyStart("Results");
         for (Result result : results) {
             json.writeStartObject();
-            json.writeFieldName("KV");
+            json.writeName("KV");
             result.pair().write(json, result.version());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeNullField("Errors");
+        json.writeNullProperty("Errors");
     }
 
-    private void writeErrors(JsonGenerator json) throws IOException {
-        json.writeNullField("Results");
-        json.writeArrayFieldStart("Errors");
+    private void writeErrors(JsonGenerator json) {
+        json.writeNullProperty("Results");
+        json.writeArrayPropertyStart("Errors");
         for (Map.Entry<Integer, String> error : errors.entrySet()) {
             json.writeStartObject();
-            json.writeNumberField("OpIndex", error.getKey());
-            json.writeStringField("What", error.getValue());
+            json.writeNumberProperty("OpIndex", error.getKey());
+            json.writeStringProperty("What", error.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();

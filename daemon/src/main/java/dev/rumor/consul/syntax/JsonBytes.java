@@ -1,25 +1,25 @@
 package dev.rumor.consul.syntax;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.text.JsonStreams;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.http.HttpError;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Base64;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
 
 /// Encodes a response whose size depends on the stored values.
 public final class JsonBytes {
 
     @FunctionalInterface
     public interface Content {
-        void write(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json);
     }
 
-    static final JsonFactory JSON = new JsonFactory();
+    static final JsonFactory JSON = JsonStreams.builder().build();
 
     /// A response is complete in memory, because its header has a hash of it. Encoding needs three times its size.
     static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
@@ -37,10 +37,8 @@ public final class JsonBytes {
                 super.write(bytes, offset, length);
             }
         };
-        try (JsonGenerator json = JSON.createGenerator(output)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), output)) {
             content.write(json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return output.toByteArray();
     }
@@ -54,21 +52,21 @@ public final class JsonBytes {
         }
     }
 
-    public static void writeIndexes(JsonGenerator json, ContentVersion version) throws IOException {
-        json.writeFieldName(CREATE_INDEX);
+    public static void writeIndexes(JsonGenerator json, ContentVersion version) {
+        json.writeName(CREATE_INDEX);
         json.writeNumber(version.created());
-        json.writeFieldName(MODIFY_INDEX);
+        json.writeName(MODIFY_INDEX);
         json.writeNumber(version.modified());
     }
 
     /// Consul writes Base64, and null for no bytes.
-    public static void writeBytes(JsonGenerator json, String name, byte[] bytes) throws IOException {
+    public static void writeBytes(JsonGenerator json, String name, byte[] bytes) {
         if (bytes.length == 0) {
-            json.writeNullField(name);
+            json.writeNullProperty(name);
         } else {
             // The encoder of the JDK uses vector instructions, unlike that of Jackson.
             byte[] encoded = Base64.getEncoder().encode(bytes);
-            json.writeFieldName(name);
+            json.writeName(name);
             json.writeRawUTF8String(encoded, 0, encoded.length);
         }
     }

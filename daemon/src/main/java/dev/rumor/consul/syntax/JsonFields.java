@@ -1,13 +1,6 @@
 package dev.rumor.consul.syntax;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.io.IOException;
+import dev.rumor.client.text.JsonStreams;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +18,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /// A JSON object that is read as Consul reads it: names ignore case and underscores, and a missing field or `null`
 /// has the zero value of its type.
@@ -39,7 +40,7 @@ public final class JsonFields {
     static final int MAX_DEPTH = 16;
     private static final int MAX_QUOTED = 64;
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
-    private static final JsonFactory FILES = JsonFactory.builder()
+    private static final JsonFactory FILES = JsonStreams.builder()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
@@ -115,7 +116,7 @@ public final class JsonFields {
     }
 
     private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, Reader reader) {
-        try (JsonParser parser = syntax.createParser(bytes)) {
+        try (JsonParser parser = syntax.createParser(ObjectReadContext.empty(), bytes)) {
             if (parser.nextToken() == null && syntax == FILES) {
                 return new JsonFields(1);
             }
@@ -127,17 +128,18 @@ public final class JsonFields {
             }
             throw new IllegalArgumentException(
                     "expected exactly one JSON " + (start == JsonToken.START_ARRAY ? "array" : "object"));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw invalidJson(e);
         }
     }
 
-    private static IllegalArgumentException invalidJson(IOException e) {
+    private static IllegalArgumentException invalidJson(JacksonException e) {
         if (e instanceof StreamConstraintsException limit) {
             return new IllegalArgumentException("invalid JSON: " + limit.getOriginalMessage(), e);
         }
-        JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
-        String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
+        TokenStreamLocation at = e.getLocation();
+        String place =
+                at == null || at.getLineNr() < 1 ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
         return new IllegalArgumentException("invalid JSON" + place, e);
     }
 
@@ -162,10 +164,10 @@ public final class JsonFields {
             return file.length == 0 ? 0 : parser.currentTokenLocation().getLineNr();
         }
 
-        private JsonFields readObject(JsonParser parser, int depth) throws IOException {
+        private JsonFields readObject(JsonParser parser, int depth) {
             JsonFields fields = new JsonFields(lineOf(parser));
             int position = 0;
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName(), position++) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName(), position++) {
                 if (parser.nextToken() != JsonToken.VALUE_NULL) {
                     boolean skips =
                             depth == 0 && parser.isExpectedStartArrayToken() && largeArrays.contains(normal(name));
@@ -177,7 +179,7 @@ public final class JsonFields {
             return fields;
         }
 
-        Object read(JsonParser parser, int depth) throws IOException {
+        Object read(JsonParser parser, int depth) {
             if (++count > maxValues) {
                 throw new TooLargeException("a JSON object has more than " + maxValues + " values");
             }
@@ -198,7 +200,7 @@ public final class JsonFields {
                 case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
                 case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
                 case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-                default -> parser.getText();
+                default -> parser.getString();
             };
         }
     }
@@ -334,7 +336,7 @@ public final class JsonFields {
             objects(name).forEach(action);
             return;
         }
-        try (JsonParser parser = FILES.createParser(array.file())) {
+        try (JsonParser parser = FILES.createParser(ObjectReadContext.empty(), array.file())) {
             parser.nextToken();
             for (int k = 0; k < array.position(); k++) {
                 parser.nextValue();
@@ -347,7 +349,7 @@ public final class JsonFields {
                     action.accept(as(JsonFields.class, element, name, "an array of objects"));
                 }
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw invalidJson(e);
         }
     }

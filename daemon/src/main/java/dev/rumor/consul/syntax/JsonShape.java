@@ -1,14 +1,14 @@
 package dev.rumor.consul.syntax;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rumor.client.text.JsonStreams;
 import dev.rumor.http.ApiResponse;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.core.JsonGenerator;
 
 /// The JSON form of a type. The same description writes a value and resolves the selectors of a filter, so a
 /// filter is validated without any data.
@@ -20,7 +20,7 @@ public interface JsonShape<T> {
     JsonShape<List<String>> TEXTS = new ListOf<>(TEXT);
     JsonShape<Map<String, String>> TEXT_MAP = new MapOf<>(TEXT);
 
-    void write(JsonGenerator json, T value) throws IOException;
+    void write(JsonGenerator json, T value);
 
     /// @param depth the number of names in the selector that lead to this value
     /// @throws HttpError if the selector or the operator does not fit this type
@@ -36,8 +36,8 @@ public interface JsonShape<T> {
 
     record Scalar<T>(Function<FilterTerm, Predicate<T>> comparison) implements JsonShape<T> {
         @Override
-        public void write(JsonGenerator json, T value) throws IOException {
-            json.writeObject(value);
+        public void write(JsonGenerator json, T value) {
+            JsonStreams.writeScalar(json, value);
         }
 
         @Override
@@ -51,7 +51,7 @@ public interface JsonShape<T> {
 
     record ListOf<E>(JsonShape<E> element) implements JsonShape<List<E>> {
         @Override
-        public void write(JsonGenerator json, List<E> values) throws IOException {
+        public void write(JsonGenerator json, List<E> values) {
             json.writeStartArray();
             for (E each : values) {
                 element.write(json, each);
@@ -73,10 +73,10 @@ public interface JsonShape<T> {
     record MapOf<V>(JsonShape<V> element) implements JsonShape<Map<String, V>> {
         /// Sorts the names, because all nodes must produce the same bytes.
         @Override
-        public void write(JsonGenerator json, Map<String, V> values) throws IOException {
+        public void write(JsonGenerator json, Map<String, V> values) {
             json.writeStartObject();
             for (Map.Entry<String, V> each : new TreeMap<>(values).entrySet()) {
-                json.writeFieldName(each.getKey());
+                json.writeName(each.getKey());
                 element.write(json, each.getValue());
             }
             json.writeEndObject();

@@ -3,10 +3,7 @@ package dev.rumor.consul.syntax;
 import static dev.rumor.consul.syntax.JsonShape.TEXT;
 import static dev.rumor.consul.syntax.JsonShape.TEXT_MAP;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
 import dev.rumor.consul.index.ContentVersion;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,12 +11,14 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.io.SerializedString;
 
 /// A JSON object with fixed fields. Add all fields before the first use.
 public final class ObjectShape<T> implements JsonShape<T> {
 
     private interface Writer<T> {
-        void write(JsonGenerator json, T value) throws IOException;
+        void write(JsonGenerator json, T value);
     }
 
     private final List<Writer<T>> writers = new ArrayList<>();
@@ -37,7 +36,7 @@ public final class ObjectShape<T> implements JsonShape<T> {
     public <V> ObjectShape<T> output(String name, JsonShape<V> shape, Function<T, V> getter) {
         SerializedString encodedName = new SerializedString(name);
         writers.add((json, value) -> {
-            json.writeFieldName(encodedName);
+            json.writeName(encodedName);
             shape.write(json, getter.apply(value));
         });
         return this;
@@ -58,7 +57,7 @@ public final class ObjectShape<T> implements JsonShape<T> {
         writers.add((json, value) -> {
             Map<String, V> map = getter.apply(value);
             if (!map.isEmpty()) {
-                json.writeFieldName(name);
+                json.writeName(name);
                 shape.write(json, map);
             }
         });
@@ -68,7 +67,7 @@ public final class ObjectShape<T> implements JsonShape<T> {
     public ObjectShape<T> nullIfEmpty(String name, Function<T, Map<String, String>> getter) {
         writers.add((json, value) -> {
             Map<String, String> map = getter.apply(value);
-            json.writeFieldName(name);
+            json.writeName(name);
             if (map.isEmpty()) {
                 json.writeNull();
             } else {
@@ -89,14 +88,14 @@ public final class ObjectShape<T> implements JsonShape<T> {
 
     public ObjectShape<T> encoded(String name, Function<T, String> getter) {
         writers.add((json, value) -> {
-            json.writeFieldName(name);
+            json.writeName(name);
             json.writeRawValue(getter.apply(value));
         });
         return this;
     }
 
     @Override
-    public void write(JsonGenerator json, T value) throws IOException {
+    public void write(JsonGenerator json, T value) {
         json.writeStartObject();
         for (Writer<T> each : writers) {
             each.write(json, value);

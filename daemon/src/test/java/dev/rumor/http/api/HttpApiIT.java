@@ -4,7 +4,6 @@ import static dev.rumor.TestCommands.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /// Sends HTTP requests to running nodes.
 class HttpApiIT {
@@ -42,7 +42,7 @@ class HttpApiIT {
         Rumor node = nodes.start("n1");
         HttpResponse<String> response = http.send(node, "POST", "/v1/broadcast?topic=news", "hello");
         assertThat(response.statusCode()).isEqualTo(201);
-        String id = HttpTestClient.json(response).get("id").asText();
+        String id = HttpTestClient.json(response).get("id").asString();
         assertThat(id).matches("n1~[0-9a-z]{6}/[0-9a-z]{12}");
         assertThat(response.headers().firstValue("location")).hasValue("/v1/records/" + id);
         assertThat(cli(node, "read", "--topic", "news")).isEqualTo("hello\n");
@@ -57,7 +57,7 @@ class HttpApiIT {
         two.getLast().close();
         HttpResponse<String> late = http.send(two.getFirst(), "POST", "/v1/broadcast?wait=2&within=100ms", "b");
         assertThat(late.statusCode()).isEqualTo(202);
-        assertThat(HttpTestClient.json(late).get("missing").get(0).asText()).isEqualTo("n2");
+        assertThat(HttpTestClient.json(late).get("missing").get(0).asString()).isEqualTo("n2");
     }
 
     @Test
@@ -117,7 +117,7 @@ class HttpApiIT {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         assertThat(response.headers().firstValue("content-type")).hasValue("application/problem+json");
         assertThat(HttpTestClient.json(response).get("status").asInt()).isEqualTo(status);
-        assertThat(HttpTestClient.json(response).get("detail").asText()).contains(reason);
+        assertThat(HttpTestClient.json(response).get("detail").asString()).contains(reason);
     }
 
     // --- the same output as the commands
@@ -128,7 +128,7 @@ class HttpApiIT {
         Rumor node = two.getFirst();
         String id = HttpTestClient.json(http.send(node, "POST", "/v1/broadcast?wait=all", "hello"))
                 .get("id")
-                .asText();
+                .asString();
         await().untilAsserted(() -> {
             assertThat(http.get(node, "/v1/status").body()).isEqualTo(cli(node, "status", "--json"));
             assertThat(http.get(node, "/v1/status/" + id).body()).isEqualTo(cli(node, "status", id, "--json"));

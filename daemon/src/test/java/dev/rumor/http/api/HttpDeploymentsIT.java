@@ -3,7 +3,6 @@ package dev.rumor.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// Deployments, and the usage and the rules on which they depend.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,7 +48,7 @@ class HttpDeploymentsIT {
 
     private String deploy(String plan) {
         return "/v1/rollouts/"
-                + expect(201, "POST /v1/deployments " + plan).at("/rollout/id").asText();
+                + expect(201, "POST /v1/deployments " + plan).at("/rollout/id").asString();
     }
 
     private List<String> stableValues(String prefix) {
@@ -56,7 +56,8 @@ class HttpDeploymentsIT {
                 .body()
                 .lines()
                 .map(HttpTestClient::json)
-                .map(each -> each.get("key").asText() + "=" + each.get("value").asText())
+                .map(each ->
+                        each.get("key").asString() + "=" + each.get("value").asString())
                 .toList();
     }
 
@@ -68,7 +69,7 @@ class HttpDeploymentsIT {
                 + "'prune':{'prefix':'p/','keep':['p/d']}}";
 
         JsonNode dryRun = expect(200, "POST /v1/deployments?dry_run " + plan);
-        assertThat(dryRun.at("/rollout/changes").findValuesAsText("key")).containsExactly("p/b", "p/c");
+        assertThat(dryRun.at("/rollout/changes").findValuesAsString("key")).containsExactly("p/b", "p/c");
         assertThat(stableValues("p/")).isEqualTo(before);
 
         String path = deploy(plan);
@@ -79,7 +80,7 @@ class HttpDeploymentsIT {
 
         expect(200, "POST " + path + "/undo?message=mistake");
         assertThat(stableValues("p/")).isEqualTo(before);
-        assertThat(expect(200, "GET /v1/history/p/b").at("/entries/0/message").asText())
+        assertThat(expect(200, "GET /v1/history/p/b").at("/entries/0/message").asString())
                 .contains("mistake");
     }
 
@@ -94,7 +95,7 @@ class HttpDeploymentsIT {
 
         JsonNode started = expect(201, request + ",'skip_syntax_check':['*.json']}");
 
-        String path = "/v1/rollouts/" + started.at("/rollout/id").asText();
+        String path = "/v1/rollouts/" + started.at("/rollout/id").asString();
         for (JsonNode each : List.of(started, expect(200, "GET " + path + "?values&wait=5m&hide_values=h/"))) {
             assertThat(each.toString()).contains("value_hidden").doesNotContain("s3cret");
         }
@@ -110,11 +111,11 @@ class HttpDeploymentsIT {
 
         JsonNode rollout = expect(200, "POST /v1/deployments?dry_run {" + fields + ",'deadline':'3h'}")
                 .get("rollout");
-        assertThat(Instant.parse(rollout.get("deadline").asText()))
-                .isEqualTo(Instant.parse(rollout.get("started").asText()).plus(Duration.ofHours(3)));
+        assertThat(Instant.parse(rollout.get("deadline").asString()))
+                .isEqualTo(Instant.parse(rollout.get("started").asString()).plus(Duration.ofHours(3)));
         for (JsonNode each : List.of(rollout, expect(201, "POST /v1/rollouts {" + fields + "}"))) {
-            assertThat(each.at("/services/0").asText()).isEqualTo("web");
-            assertThat(each.at("/hosts/0/role").asText()).isEqualTo("user");
+            assertThat(each.at("/services/0").asString()).isEqualTo("web");
+            assertThat(each.at("/hosts/0/role").asString()).isEqualTo("user");
         }
     }
 
@@ -139,16 +140,16 @@ class HttpDeploymentsIT {
     }
 
     private List<String> users(String subject) {
-        return expect(200, "GET /v1/usage" + subject).at("/hosts/0/clients").findValuesAsText("name");
+        return expect(200, "GET /v1/usage" + subject).at("/hosts/0/clients").findValuesAsString("name");
     }
 
     @Test
     void aRuleRefusesValuesUntilItIsDeleted() {
         expect(201, "PUT /v1/keys/s/old {'port':0}");
         JsonNode report = expect(200, "PUT /v1/schemas/s/* \uFEFF{'properties':\r\n{'port':{'minimum':1}}}");
-        assertThat(report.findValuesAsText("key")).containsExactly("s/old");
-        assertThat(expect(200, "GET /v1/schemas").findValuesAsText("pattern")).containsExactly("s/*");
-        assertThat(expect(400, "PUT /v1/keys/s/new {'port':0}").get("detail").asText())
+        assertThat(report.findValuesAsString("key")).containsExactly("s/old");
+        assertThat(expect(200, "GET /v1/schemas").findValuesAsString("pattern")).containsExactly("s/*");
+        assertThat(expect(400, "PUT /v1/keys/s/new {'port':0}").get("detail").asString())
                 .contains("s/new", "/port", "s/*");
 
         expect(200, "DELETE /v1/schemas/s/*");
@@ -170,7 +171,7 @@ class HttpDeploymentsIT {
             PUT /v1/schemas/x/?format=xml                                   | toml
             """)
     void anInvalidRequestIsRefused(String line, String problem) {
-        assertThat(expect(400, line).get("detail").asText()).contains(problem);
+        assertThat(expect(400, line).get("detail").asString()).contains(problem);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.rumor.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.node.Rumor;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class HttpFoldersIT {
 
@@ -51,9 +51,9 @@ class HttpFoldersIT {
                 JsonNode page = page("prefix=" + prefix + "&limit=" + limit + "&from=" + from);
                 assertThat(page.get("entries")).hasSizeLessThanOrEqualTo(limit);
                 for (JsonNode entry : page.get("entries")) {
-                    names.add(entry.get(entry.has("key") ? "key" : "folder").asText());
+                    names.add(entry.get(entry.has("key") ? "key" : "folder").asString());
                 }
-                from = page.path("next").asText();
+                from = page.path("next").asString();
             } while (!from.isEmpty());
             assertThat(String.join(" ", names)).isEqualTo(expected);
         }
@@ -62,7 +62,7 @@ class HttpFoldersIT {
     @Test
     void onlyAPreviewContainsValues() {
         assertThat(page("prefix=a0").toString()).contains("\"size\":10").doesNotContain("secret");
-        assertThat(page("prefix=a0&preview=2").findValuesAsText("preview")).containsExactly("😀s");
+        assertThat(page("prefix=a0&preview=2").findValuesAsString("preview")).containsExactly("😀s");
     }
 
     private static JsonNode page(String query) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -26,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /// Reads and writes keys over HTTP.
 class HttpKeysIT {
@@ -49,7 +49,7 @@ class HttpKeysIT {
         Rumor node = nodes.start("n1");
         HttpResponse<String> created = http.send(node, "PUT", "/v1/keys/flags/checkout", "on\r\n");
         assertThat(created.statusCode()).isEqualTo(201);
-        String id = HttpTestClient.json(created).get("id").asText();
+        String id = HttpTestClient.json(created).get("id").asString();
         assertThat(etag(created)).isEqualTo('"' + id + '"');
         HttpResponse<String> value = http.get(node, "/v1/keys/flags/checkout");
         assertThat(value.body()).isEqualTo("on\r\n");
@@ -92,8 +92,8 @@ class HttpKeysIT {
         Rumor node = nodes.start("n1");
         http.send(node, "PUT", "/v1/keys/a?ttl=1h&while_up", "1");
         JsonNode json = HttpTestClient.json(get(node, "/v1/keys/a", "Accept", "application/json"));
-        assertThat(json.get("value").asText()).isEqualTo("1");
-        assertThat(json.get("node").asText()).isEqualTo("n1");
+        assertThat(json.get("value").asString()).isEqualTo("1");
+        assertThat(json.get("node").asString()).isEqualTo("n1");
         assertThat(json.get("while_up").asBoolean()).isTrue();
         assertThat(json.has("expires")).isTrue();
         http.send(node, "PUT", "/v1/keys/a?while_up=false", "2");
@@ -198,7 +198,7 @@ class HttpKeysIT {
         List<Rumor> two = pair();
         for (int k = 0; k < 20; k++) {
             HttpResponse<String> written = http.send(two.getFirst(), "PUT", "/v1/keys/a", "" + k);
-            String id = HttpTestClient.json(written).get("id").asText();
+            String id = HttpTestClient.json(written).get("id").asString();
             assertThat(http.get(two.getLast(), "/v1/keys/a?after=" + id).body()).isEqualTo("" + k);
         }
         HttpResponse<String> all = http.send(two.getFirst(), "PUT", "/v1/keys/a?wait=all&within=1m", "x");
@@ -247,7 +247,7 @@ class HttpKeysIT {
     private static Stream<String> keys(HttpResponse<String> list) {
         return list.body()
                 .lines()
-                .map(line -> HttpTestClient.json(line).get("key").asText());
+                .map(line -> HttpTestClient.json(line).get("key").asString());
     }
 
     @Test
@@ -263,7 +263,7 @@ class HttpKeysIT {
                     .startsWith("id: " + stream.id(), "event: live")
                     .endsWith("data: {\"cursor\":\"" + stream.id() + "\"}");
             node.set("f/b", "2".getBytes(UTF_8)).join();
-            assertThat(stream.next().get("value").asText()).isEqualTo("2");
+            assertThat(stream.next().get("value").asString()).isEqualTo("2");
         }
     }
 
@@ -284,7 +284,7 @@ class HttpKeysIT {
         await().until(() -> two.getLast().get("f/a").isEmpty());
         try (EventStreamClient stream = watch(two.getLast(), cursor)) {
             JsonNode change = stream.next();
-            assertThat(change.get("key").asText()).isEqualTo("f/a");
+            assertThat(change.get("key").asString()).isEqualTo("f/a");
             assertThat(change.get("deleted").asBoolean()).isTrue();
             assertThat(stream.next().has("cursor")).isTrue();
         }
@@ -310,7 +310,7 @@ class HttpKeysIT {
                 stream.event();
             }
             first.set("f/a", "1".getBytes(UTF_8)).join();
-            assertThat(stream.next().get("key").asText()).isEqualTo("f/a");
+            assertThat(stream.next().get("key").asString()).isEqualTo("f/a");
             lastId = stream.id();
         }
         try (EventStreamClient stream = watch(nodes.start("n2"), lastId)) {
@@ -375,7 +375,7 @@ class HttpKeysIT {
                 assertThat(each.event()).contains("event: reset");
                 String value = "";
                 while (value.isEmpty()) {
-                    value = each.next().path("value").asText();
+                    value = each.next().path("value").asString();
                 }
                 assertThat(value).isEqualTo("new");
             }
@@ -410,6 +410,6 @@ class HttpKeysIT {
 
     private static void assertRefused(HttpResponse<String> response, int status, String reason) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(HttpTestClient.json(response).get("detail").asText()).contains(reason);
+        assertThat(HttpTestClient.json(response).get("detail").asString()).contains(reason);
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Reads records as server-sent events.
 class HttpReadersIT {
@@ -51,9 +51,9 @@ class HttpReadersIT {
             try (EventStreamClient stream = stream(five.get(random.nextInt(five.size())), cursor)) {
                 for (int k = 0; k < batch; k++) {
                     JsonNode record = stream.next();
-                    received.computeIfAbsent(record.get("node").asText(), any -> new ArrayList<>())
-                            .add(record.get("id").asText());
-                    assertThat(stream.id()).isEqualTo(record.get("cursor").asText());
+                    received.computeIfAbsent(record.get("node").asString(), any -> new ArrayList<>())
+                            .add(record.get("id").asString());
+                    assertThat(stream.id()).isEqualTo(record.get("cursor").asString());
                     count++;
                 }
                 cursor = stream.id();
@@ -102,7 +102,7 @@ class HttpReadersIT {
         node.broadcast("", "before".getBytes(UTF_8)).join();
         try (EventStreamClient stream = stream(node, "now")) {
             node.broadcast("news", "after".getBytes(UTF_8)).join();
-            assertThat(stream.next().get("payload").asText()).isEqualTo("after");
+            assertThat(stream.next().get("payload").asString()).isEqualTo("after");
         }
         await().until(() ->
                 http.get(node, "/metrics").body().contains("rumor_queue_entries{queue=\"http_streams\"} 0"));
@@ -140,7 +140,7 @@ class HttpReadersIT {
         Rumor node = nodes.start("n1");
         node.broadcast("", "hello".getBytes(UTF_8)).join();
         try (EventStreamClient stream = stream(node, cursor(1_000))) {
-            assertThat(stream.next().get("payload").asText()).isEqualTo("hello");
+            assertThat(stream.next().get("payload").asString()).isEqualTo("hello");
         }
         HttpResponse<String> header = http.send(http.request(node, "/v1/stream")
                 .header("Last-Event-ID", cursor(1_200))
@@ -150,7 +150,7 @@ class HttpReadersIT {
         assertThat(url.statusCode()).isEqualTo(414);
         assertThat(List.of(header, url))
                 .allSatisfy(response -> assertThat(
-                                HttpTestClient.json(response).get("detail").asText())
+                                HttpTestClient.json(response).get("detail").asString())
                         .endsWith("the limit is 32768 bytes; send a longer cursor as the body of POST /v1/after/..."));
     }
 

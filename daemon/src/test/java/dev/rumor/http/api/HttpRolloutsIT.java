@@ -43,7 +43,7 @@ class HttpRolloutsIT {
     private String start(String plan) {
         HttpResponse<String> response = post(plan);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
-        return HttpTestClient.json(response).get("id").asText();
+        return HttpTestClient.json(response).get("id").asString();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.rumor.http.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rumor.client.Address;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
@@ -23,6 +21,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// An HTTP client for the nodes of a test.
 public final class HttpTestClient implements AutoCloseable {
@@ -89,11 +89,7 @@ public final class HttpTestClient implements AutoCloseable {
     }
 
     public static JsonNode json(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.readTree(text);
     }
 
     @Override

@@ -76,7 +76,7 @@ class OpenApiIT {
                 .POST(BodyPublishers.ofByteArray(new byte[] {(byte) 0xff, 0}))
                 .build();
         assertThat(http.send(binary).statusCode()).isEqualTo(201);
-        return HttpTestClient.json(created).get("id").asText();
+        return HttpTestClient.json(created).get("id").asString();
     }
 
     private void checkReads(Rumor node, String id) throws Exception {
@@ -85,7 +85,7 @@ class OpenApiIT {
         api.check("GET", "/v1/records", lines, lines.body().lines().toList());
         String cursor = HttpTestClient.json(http.get(node, "/v1/records?limit=1"))
                 .get("cursor")
-                .asText();
+                .asString();
         assertThat(http.get(node, "/v1/records?after=" + cursor).body().lines()).hasSize(3);
         assertThat(http.get(node, "/v1/records?topic=news").body().lines()).hasSize(1);
         get(node, "/v1/records/{origin}/{number}", "/v1/records/" + id, 200);
@@ -295,7 +295,7 @@ class OpenApiIT {
         for (String path : List.of("/v1/keys", "/v1/records", "/v1/stream")) {
             String detail = HttpTestClient.json(http.get(node, path + "?nonsense=1"))
                     .get("detail")
-                    .asText();
+                    .asString();
             assertThat(detail).endsWith("known parameters: " + String.join(", ", api.queryParameters(path)));
         }
         Rumor readOnly = nodes.start("n2", Map.of("http-read-only", "true"));
@@ -352,7 +352,7 @@ class OpenApiIT {
     /// The paths in the error for an unknown path.
     private Set<String> servedPaths(Rumor node) {
         String detail =
-                HttpTestClient.json(http.get(node, "/nowhere")).get("detail").asText();
+                HttpTestClient.json(http.get(node, "/nowhere")).get("detail").asString();
         return new TreeSet<>(Set.of(detail.replaceFirst(".*known paths: ", "").split(", ")));
     }
 

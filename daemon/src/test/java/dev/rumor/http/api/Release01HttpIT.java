@@ -3,7 +3,6 @@ package dev.rumor.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
 
 /// Reads the JSON fields and the metrics of release 0.1 from n2, which joins after n1 has broadcast three records.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,10 +43,10 @@ class Release01HttpIT {
     @Test
     void responsesHaveTheirOldFields() {
         JsonNode record = get("/v1/records?limit=1");
-        assertThat(record.get("origin").asText()).isEqualTo("n1");
-        String id = record.get("id").asText();
-        assertThat(get("/v1/records/" + id).get("origin").asText()).isEqualTo("n1");
-        assertThat(get("/v1/members").findValuesAsText("liveness")).containsExactly("linked", "self");
+        assertThat(record.get("origin").asString()).isEqualTo("n1");
+        String id = record.get("id").asString();
+        assertThat(get("/v1/records/" + id).get("origin").asString()).isEqualTo("n1");
+        assertThat(get("/v1/members").findValuesAsString("liveness")).containsExactly("linked", "self");
         assertThat(get("/v1/status").get("linked").asInt()).isEqualTo(1);
         await().until(() -> get("/v1/status/" + id).path("committed").asBoolean());
     }
@@ -54,12 +54,12 @@ class Release01HttpIT {
     @Test
     void eventsHaveTheirOldFields() throws IOException {
         try (EventStreamClient events = new EventStreamClient(http.address(node), "/v1/watch", "")) {
-            assertThat(events.next().findValuesAsText("liveness")).containsExactly("linked", "self");
+            assertThat(events.next().findValuesAsString("liveness")).containsExactly("linked", "self");
             http.send(node, "POST", "/v1/broadcast?wait=all", "hello");
 
             JsonNode spread =
                     next(events, event -> event.path("stored_after_ms").has("n1"));
-            assertThat(spread.get("origin").asText()).isEqualTo("n2");
+            assertThat(spread.get("origin").asString()).isEqualTo("n2");
             assertThat(spread.get("at_ms")).isEqualTo(spread.get("stored_after_ms"));
 
             JsonNode cluster = next(events, event -> event.path("broadcast").asInt() > 0);

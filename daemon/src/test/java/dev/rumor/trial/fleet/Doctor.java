@@ -1,7 +1,5 @@
 package dev.rumor.trial.fleet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Runs `rumor doctor` on one host, and looks for findings about another one.
 @NullMarked
@@ -23,13 +23,15 @@ record Doctor(Daemon asked, Daemon sick) {
     ///
     /// @param words a part of the message
     void awaitFinding(String kind, String words) throws IOException, InterruptedException {
-        Predicate<JsonNode> isRight = finding -> finding.path("member").asText().equals(sick.name);
+        Predicate<JsonNode> isRight =
+                finding -> finding.path("member").asString().equals(sick.name);
         await(
                 kind,
                 "does not name only " + sick.name + " with " + kind + " " + words,
                 found -> found.stream().allMatch(isRight)
                         && found.stream()
-                                .anyMatch(each -> each.path("message").asText().contains(words)));
+                                .anyMatch(
+                                        each -> each.path("message").asString().contains(words)));
     }
 
     void awaitNoFinding(String kind) throws IOException, InterruptedException {
@@ -55,7 +57,7 @@ record Doctor(Daemon asked, Daemon sick) {
     private static List<JsonNode> ofKind(JsonNode all, String kind) {
         List<JsonNode> found = new ArrayList<>();
         all.forEach(found::add);
-        found.removeIf(each -> !each.path("kind").asText().equals(kind));
+        found.removeIf(each -> !each.path("kind").asString().equals(kind));
         return found;
     }
 

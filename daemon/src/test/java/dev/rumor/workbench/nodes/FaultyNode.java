@@ -1,12 +1,12 @@
 package dev.rumor.workbench.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.workbench.MaelstromMessage;
 import dev.rumor.workbench.TestWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Behaves like [FloodingNode], but has one fault after its first replies.
 final class FaultyNode extends FloodingNode {

@@ -1,9 +1,5 @@
 package dev.rumor.workbench.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.workbench.MaelstromMessage;
 import dev.rumor.workbench.NodeUnderTest;
 import dev.rumor.workbench.TestWorkload;
@@ -12,6 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A naive node for all workloads: it sends each new value to all other nodes once. The workbench is tested with
 /// this node and its subclasses.
@@ -54,7 +54,7 @@ class FloodingNode implements NodeUnderTest {
 
     private void handle(MaelstromMessage message) {
         ObjectNode body = message.body();
-        switch (body.path("type").asText()) {
+        switch (body.path("type").asString()) {
             case "init" -> init(message);
             case "topology" -> reply(message, JSON.objectNode());
             case "echo" -> reply(message, JSON.objectNode().set("echo", body.path("echo")));
@@ -65,12 +65,12 @@ class FloodingNode implements NodeUnderTest {
             case "txn" -> transact(message);
             case "send" -> {
                 JsonNode value = body.deepCopy().retain("key", "msg");
-                int offset = log(value.path("key").asText()).size();
+                int offset = log(value.path("key").asString()).size();
                 write(message, value, JSON.objectNode().put("offset", offset));
             }
             case "poll" -> {
                 ObjectNode logs = JSON.objectNode();
-                body.path("offsets").fieldNames().forEachRemaining(key -> logs.set(key, log(key)));
+                body.path("offsets").propertyNames().forEach(key -> logs.set(key, log(key)));
                 reply(message, JSON.objectNode().set("msgs", logs));
             }
             case "values" -> receiveValues(message.src(), body.path("values"));
@@ -81,8 +81,8 @@ class FloodingNode implements NodeUnderTest {
     }
 
     private void init(MaelstromMessage init) {
-        name = init.body().path("node_id").asText();
-        init.body().path("node_ids").forEach(each -> peers.add(each.asText()));
+        name = init.body().path("node_id").asString();
+        init.body().path("node_ids").forEach(each -> peers.add(each.asString()));
         peers.remove(name);
         reply(init, JSON.objectNode());
     }
@@ -104,8 +104,8 @@ class FloodingNode implements NodeUnderTest {
         ObjectNode writes = JSON.objectNode();
         ArrayNode results = JSON.arrayNode();
         for (JsonNode operation : message.body().path("txn")) {
-            String key = operation.path(1).asText();
-            if (operation.path(0).asText().equals("w")) {
+            String key = operation.path(1).asString();
+            if (operation.path(0).asString().equals("w")) {
                 writes.set(key, operation.path(2));
             }
             results.addArray().add(operation.path(0)).add(operation.path(1)).add(readRegister(key, writes));
@@ -116,7 +116,7 @@ class FloodingNode implements NodeUnderTest {
     private ArrayNode log(String key) {
         ArrayNode log = JSON.arrayNode();
         for (JsonNode each : readValues()) {
-            if (each.path("key").asText().equals(key)) {
+            if (each.path("key").asString().equals(key)) {
                 log.add(JSON.arrayNode().add(log.size()).add(each.path("msg")));
             }
         }
@@ -165,7 +165,7 @@ class FloodingNode implements NodeUnderTest {
 
     void reply(MaelstromMessage request, ObjectNode body) {
         if (!body.has("type")) {
-            body.put("type", request.body().path("type").asText() + "_ok");
+            body.put("type", request.body().path("type").asString() + "_ok");
         }
         body.set("in_reply_to", request.body().path("msg_id"));
         sendMessage(request.src(), body);

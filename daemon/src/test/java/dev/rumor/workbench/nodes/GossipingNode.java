@@ -1,10 +1,10 @@
 package dev.rumor.workbench.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
+import tools.jackson.databind.JsonNode;
 
 /// Floods, and also sends all values to a random peer periodically. This is wasteful, but tolerates every
 /// network fault.

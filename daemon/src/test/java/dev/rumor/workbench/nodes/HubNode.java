@@ -1,10 +1,10 @@
 package dev.rumor.workbench.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.workbench.TestWorkload;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /// Sends new values to `n0`, which collects them for a time window and sends them to all nodes. Lost messages
 /// are not repaired.

@@ -2,16 +2,10 @@ package dev.rumor.client.cli.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.text.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Suggestion;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,13 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 
 /// One line in the format of `rumor export`. The methods throw an [IllegalArgumentException] with a sentence for the
 /// user if the line is invalid.
 @NullMarked
 public final class KeyLine {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonStreams.builder().build();
 
     /// The name `flags` identifies an export of Consul, whose values are Base64.
     public static final String FLAGS = "consul_flags";
@@ -56,13 +57,13 @@ public final class KeyLine {
 
     private KeyLine() {}
 
-    static KeyLine parse(String text) throws IOException {
+    static KeyLine parse(String text) {
         KeyLine line = new KeyLine();
-        try (JsonParser json = JSON.createParser(text.toCharArray())) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text.toCharArray())) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("a JSON object is missing; write one object on each line");
             }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 line.add(json.currentName(), readField(json, text));
             }
             String rest = text.substring(tokenStart(json) + 1).stripLeading();
@@ -73,14 +74,14 @@ public final class KeyLine {
             return line;
         } catch (StreamConstraintsException e) {
             throw new IllegalArgumentException(exceededLimit());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "invalid JSON at column " + e.getLocation().getColumnNr());
         }
     }
 
     static String exceededLimit() {
-        StreamReadConstraints limits = JSON.streamReadConstraints();
+        StreamReadConstraints limits = JsonStreams.LIMITS;
         return "the JSON exceeds a limit: "
                 + Quantity.number(limits.getMaxNestingDepth()) + " levels of nesting, "
                 + Quantity.number(limits.getMaxNumberLength()) + " digits in a number, "
@@ -88,10 +89,10 @@ public final class KeyLine {
                 + Quantity.number(limits.getMaxStringLength()) + " in a string";
     }
 
-    private static Field readField(JsonParser json, String line) throws IOException {
+    private static Field readField(JsonParser json, String line) {
         JsonToken type = json.nextToken();
         if (!type.isStructStart()) {
-            return new Field(type, json.getText());
+            return new Field(type, json.getString());
         }
         int start = tokenStart(json);
         json.skipChildren();

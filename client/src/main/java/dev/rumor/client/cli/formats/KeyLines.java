@@ -67,7 +67,7 @@ public final class KeyLines {
                 + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'";
     }
 
-    private static Optional<InputKey> parse(byte[] bytes, int line, SkippedKeys expired) throws IOException {
+    private static Optional<InputKey> parse(byte[] bytes, int line, SkippedKeys expired) {
         String text = Utf8.decode(bytes)
                 .map(Utf8::withoutMark)
                 .orElseThrow(() -> new IllegalArgumentException(wrongEncoding(bytes)));

@@ -1,11 +1,11 @@
 package dev.rumor.client.cli.formats;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /// Converts a document to keys. The names on the path to a value, joined by `/`, are its key.
 @NullMarked
@@ -76,6 +76,6 @@ final class NestedKeys {
     }
 
     static String escape(String text) {
-        return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+        return new String(JsonStringEncoder.getInstance().quoteAsCharArray(text));
     }
 }
