@@ -3,8 +3,6 @@ package dev.rumor.consul;
 import static dev.rumor.consul.ConsulPort.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.DaemonNode;
-import dev.rumor.ProgramSettings;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CheckDefinition;
@@ -12,7 +10,9 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.program.ProgramSettings;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class AgentHealthIT {
         assertThat(port.expect(code, HEALTH + path + "?format=text").body()).isEqualTo(status);
         assertThat(port.expect(code, HEALTH + path, "Accept", "text/plain").body())
                 .isEqualTo(status);
-        assertThat(port.expect(code, HEALTH + path).json().findValuesAsText("AggregatedStatus"))
+        assertThat(port.expect(code, HEALTH + path).json().findValuesAsString("AggregatedStatus"))
                 .contains(status);
     }
 
@@ -59,7 +59,7 @@ class AgentHealthIT {
             assertHealth(port, "name/WEB", 429, "warning");
             port.ok("PUT agent/maintenance?enable=1");
             assertHealth(port, "id/a", 503, "maintenance");
-            assertThat(port.send(HEALTH + "id/b").json().findValuesAsText("CheckID"))
+            assertThat(port.send(HEALTH + "id/b").json().findValuesAsString("CheckID"))
                     .containsExactly("_node_maintenance", "service:b");
         }
     }

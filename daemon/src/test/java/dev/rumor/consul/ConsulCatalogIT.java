@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.DaemonNode;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.AgentClient.Answer;
+import dev.rumor.daemon.DaemonNode;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -50,7 +50,7 @@ class ConsulCatalogIT {
     }
 
     private AgentClient join(String name, AgentClient seed) throws IOException {
-        return start(name, "seeds=" + seed.get("status/leader").json().asText());
+        return start(name, "seeds=" + seed.get("status/leader").json().asString());
     }
 
     /// Repeats a blocking query like a client. A missed change ends in the timeout of the request.
