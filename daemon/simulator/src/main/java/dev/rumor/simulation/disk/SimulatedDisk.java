@@ -64,7 +64,11 @@ public final class SimulatedDisk {
 
     private BiConsumer<Origin, Origin> originListener = NO_LISTENER;
 
-    private final SimulatedKeyStore keyStore = new SimulatedKeyStore();
+    /// @param earlierWrites the length of the history at the time of the commit
+    private record KeyCommit(int earlierWrites, List<SimulatedKeyStore.RowChange> changes) {}
+
+    private final List<KeyCommit> keyCommits = new ArrayList<>();
+    private final SimulatedKeyStore keyStore = new SimulatedKeyStore(this::addCommitToHistory);
 
     /// Creates an empty disk.
     ///
@@ -139,6 +143,12 @@ public final class SimulatedDisk {
     private void addToHistory(Effect write) {
         if (history != null) {
             history.add(write);
+        }
+    }
+
+    private void addCommitToHistory(List<SimulatedKeyStore.RowChange> changes) {
+        if (history != null) {
+            keyCommits.add(new KeyCommit(history.size(), changes));
         }
     }
 
@@ -388,7 +398,6 @@ public final class SimulatedDisk {
         return entries.get(key);
     }
 
-    /// A [#copy] does not contain the keys.
     public SimulatedKeyStore keyStore() {
         return keyStore;
     }
@@ -423,15 +432,23 @@ public final class SimulatedDisk {
         }
     }
 
-    /// Returns a copy of this disk in an older state, without damage.
+    /// Returns a snapshot of this disk, without damage: its logs, members and keys at one moment.
     ///
     /// @param share the share of all writes that the copy contains, starting with the oldest
     /// @param isDetected whether the host detects that the copy is outdated; the node then needs a new origin
     public SimulatedDisk copy(double share, boolean isDetected) {
         SimulatedDisk copy = new SimulatedDisk(true, initialOrigin, initialEntries);
-        for (Effect write : history.subList(0, (int) (share * history.size()))) {
-            copy.prepare(write);
+        int writes = (int) (share * history.size());
+        int copied = 0;
+        for (KeyCommit commit : keyCommits) {
+            if (commit.earlierWrites() > writes) {
+                break;
+            }
+            history.subList(copied, commit.earlierWrites()).forEach(copy::prepare);
+            copied = commit.earlierWrites();
+            copy.keyStore.repeat(commit.changes());
         }
+        history.subList(copied, writes).forEach(copy::prepare);
         copy.origin = isDetected ? null : copy.origin;
         return copy;
     }
