@@ -49,7 +49,12 @@ public interface Partition {
 
         /// Assigns the hosts to random places in this shape.
         public Partition create(int hosts, RandomGenerator random) {
-            int[] place = shuffledPlaces(hosts, random);
+            return create(shuffledPlaces(hosts, random));
+        }
+
+        /// @param place the place of each host in this shape
+        public Partition create(int[] place) {
+            int hosts = place.length;
             int half = hosts / 2;
             return switch (this) {
                 case HALVES -> (from, to) -> place[from] < half == place[to] < half;
@@ -69,7 +74,7 @@ public interface Partition {
             };
         }
 
-        private static int[] shuffledPlaces(int hosts, RandomGenerator random) {
+        public static int[] shuffledPlaces(int hosts, RandomGenerator random) {
             int[] place = new int[hosts];
             for (int k = 0; k < hosts; k++) {
                 int other = random.nextInt(k + 1);

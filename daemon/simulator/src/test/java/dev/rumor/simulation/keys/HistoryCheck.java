@@ -7,6 +7,8 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
@@ -40,17 +42,25 @@ final class HistoryCheck implements SimulationObserver {
     }
 
     private final Simulation simulation;
+    private final Player player;
     private final KeyHistory history;
     private final Holders holders;
     private final SplittableRandom random;
     private final Map<SimulatedDisk, Directory> directories = new HashMap<>();
     private int reverts;
+    private Optional<Answer> lastAnswer = Optional.empty();
 
-    HistoryCheck(Simulation simulation, KeyHistory history, Holders holders, SplittableRandom random) {
+    HistoryCheck(Simulation simulation, Player player, KeyHistory history, Holders holders, SplittableRandom random) {
         this.holders = holders;
         this.simulation = simulation;
+        this.player = player;
         this.history = history;
         this.random = random;
+        player.on(Verb.READ_HISTORY, action -> lastAnswer = check(simulation.host(action.host(0))));
+        player.on(Verb.REVERT, action -> {
+            SimulatedHost host = simulation.host(action.host(0));
+            check(host).map(answer -> answer.keys().get(action.word(1))).ifPresent(timeline -> revert(host, timeline));
+        });
     }
 
     private Directory directory(SimulatedHost host) {
@@ -86,11 +96,12 @@ final class HistoryCheck implements SimulationObserver {
     void step() {
         SimulatedHost host = simulation.host(random.nextInt(simulation.hosts().size()));
         if (random.nextInt(4) == 0) {
-            check(host).stream()
+            player.perform(Verb.READ_HISTORY, host);
+            lastAnswer.stream()
                     .flatMap(answer -> answer.keys().values().stream())
                     .filter(key -> random.nextInt(10) == 0)
                     .limit(1)
-                    .forEach(key -> revert(host, key));
+                    .forEach(key -> player.perform(Verb.REVERT, host, key.key()));
         }
     }
 

@@ -3,6 +3,11 @@ package dev.rumor.simulation.keys;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Section;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.entry.Limits;
 import java.time.Duration;
@@ -18,6 +23,7 @@ public final class KeyWorkload {
     private static final int MAX_SECONDS_TO_RESUME = 30;
 
     private final Simulation simulation;
+    private final Player player;
     private final SplittableRandom random;
     private final KeyWriters writers;
     private final List<RoamingWatcher> watchers = new ArrayList<>();
@@ -27,19 +33,23 @@ public final class KeyWorkload {
     private final LostWriteCheck lostWrites;
     private final HistoryCheck earlierValues;
 
-    /// @param steps how often [#write] and [#step] are called
-    public KeyWorkload(Simulation simulation, SplittableRandom random, int steps) {
+    /// @param steps how often [#write] and [#moveWatchers] are called
+    public KeyWorkload(Simulation simulation, Player player, SplittableRandom random, int steps) {
         this.simulation = simulation;
+        this.player = player;
         this.random = random;
         int keys = 1 + random.nextInt(random.nextBoolean() ? 10 : 100); // a copy of many keys has several parts
-        boolean isNearLimit = random.nextBoolean();
+        player.proposeIf(random.nextBoolean(), Verb.MAX_KEYS, keys + 1);
+        int maxKeys =
+                player.script().find(Verb.MAX_KEYS).map(each -> each.number(0)).orElse(0);
+        boolean isNearLimit = maxKeys > 0;
         if (isNearLimit) {
             // A map near its limits removes a tombstone as soon as it may, so a wrong decision has an effect.
-            simulation.useKeys(new Limits(keys + 1, 1L << 30, 1 << 20));
+            simulation.useKeys(new Limits(maxKeys, 1L << 30, 1 << 20));
         } else {
             simulation.useKeys();
         }
-        writers = new KeyWriters(random.split(), keys);
+        writers = new KeyWriters(simulation, player, random.split(), keys);
         KeyHistory history = new KeyHistory(simulation, false);
         Holders holders = new Holders(simulation, history);
         Strangers strangers = new Strangers(simulation, history, holders);
@@ -48,7 +58,7 @@ public final class KeyWorkload {
         reappearance = new ReappearanceChecker(simulation, history);
         lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes, strangers);
         convergence = new MapConvergence(
-                simulation, history, lifetimes, lostWrites, isNearLimit ? (keys + 1) / 2 : TombstoneRetention.KEPT);
+                simulation, history, lifetimes, lostWrites, isNearLimit ? maxKeys / 2 : TombstoneRetention.KEPT);
         List.of(
                         history,
                         holders,
@@ -59,11 +69,19 @@ public final class KeyWorkload {
                         new WaitAllChecker(simulation, history, lifetimes, strangers, holders))
                 .forEach(simulation::observe);
         for (int k = 0; k < WATCHERS; k++) {
-            watchers.add(new RoamingWatcher(simulation, holders, random.split(), steps));
+            watchers.add(new RoamingWatcher(simulation, player, k, holders, random.split(), steps));
         }
         watchers.forEach(simulation::observe);
-        earlierValues = new HistoryCheck(simulation, history, holders, random.split());
+        earlierValues = new HistoryCheck(simulation, player, history, holders, random.split());
         simulation.observe(earlierValues);
+        player.on(
+                Verb.WATCH,
+                action -> watchers.get(action.number(0))
+                        .moveTo(action.option("at")
+                                .map(Values::host)
+                                .map(simulation::host)
+                                .orElse(null)));
+        player.on(Verb.RESTART_ALONE, this::restartAlone);
     }
 
     /// See [KeyWriters#useNewerFormat].
@@ -75,9 +93,16 @@ public final class KeyWorkload {
         writers.write(host);
     }
 
-    public void step() {
+    public void moveWatchers() {
         watchers.forEach(RoamingWatcher::step);
+    }
+
+    public void readHistory() {
         earlierValues.step();
+    }
+
+    public void poll() {
+        watchers.forEach(RoamingWatcher::resumeIfPossible);
         readiness.step();
     }
 
@@ -90,6 +115,7 @@ public final class KeyWorkload {
         convergence.await();
         lostWrites.run();
         earlierValues.finish();
+        player.play(Section.CONVERGED, () -> watchers.forEach(RoamingWatcher::chooseLastHost));
         finishWatchers();
         readiness.step();
     }
@@ -101,14 +127,18 @@ public final class KeyWorkload {
         }
     }
 
+    public void chooseLoneRestart() {
+        SimulatedHost host = simulation.host(random.nextInt(simulation.hosts().size()));
+        Duration hidesOthers = Duration.ofSeconds(55); // long enough to hide the values of the other hosts
+        player.perform(Verb.RESTART_ALONE, host, Values.option("after", random.nextInt(4) == 0 ? hidesOthers : null));
+    }
+
     /// Disconnects a host and restarts it. The checks then require that it becomes ready, and that it shows no
     /// value again that has disappeared.
-    public void restartAlone() {
-        SimulatedHost host = simulation.host(random.nextInt(simulation.hosts().size()));
+    private void restartAlone(Action action) {
+        SimulatedHost host = simulation.host(action.host(0));
         simulation.partition((from, to) -> from != host.number() && to != host.number(), "isolate " + host);
-        if (random.nextInt(4) == 0) {
-            simulation.run(Duration.ofSeconds(55)); // long enough to hide the values of the others
-        }
+        action.option("after").map(Values::time).ifPresent(simulation::run);
         host.kill();
         host.start();
         for (int seconds = 0; seconds < 10 && !(host.isUp() && host.replica().isReady()); seconds++) {

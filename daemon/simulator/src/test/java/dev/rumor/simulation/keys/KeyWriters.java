@@ -4,7 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.Quorum;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -21,6 +26,7 @@ final class KeyWriters {
 
     private static final int MAX_TTL_MILLIS = 20_000;
 
+    private final Player player;
     private final SplittableRandom random;
     private final int keys;
 
@@ -29,9 +35,12 @@ final class KeyWriters {
 
     private final int whileUpOfTen;
     private long lastValue;
+    private boolean hasCompeted;
     private boolean usesNewerFormat;
 
-    KeyWriters(SplittableRandom random, int keys) {
+    KeyWriters(Simulation simulation, Player player, SplittableRandom random, int keys) {
+        this.player = player;
+        player.on(Verb.WRITE, action -> perform(simulation.host(action.host(0)), action));
         this.random = random;
         this.keys = keys;
         this.expiringOfTen = random.nextBoolean() ? 0 : 1 + random.nextInt(3);
@@ -48,49 +57,90 @@ final class KeyWriters {
         if (!host.isUp()) {
             return;
         }
-        Map<String, Draft> drafts = new TreeMap<>();
+        Map<String, String> changes = new TreeMap<>();
         for (int k = random.nextInt(4) == 0 ? 3 : 1; k > 0; k--) {
             String key = PREFIX + random.nextInt(keys);
-            byte[] value = ("v" + ++lastValue).getBytes(UTF_8);
-            drafts.put(
-                    key,
-                    random.nextInt(3) == 0
-                            ? Draft.delete(key)
-                            : Draft.put(key, value).with(lifetime(host)));
+            lastValue++;
+            changes.put(key, random.nextInt(3) == 0 ? "-" + key : key + "=v" + lastValue + randomLifetime());
         }
-        List<Draft> batch = List.copyOf(drafts.values());
-        if (batch.size() == 1 && random.nextInt(5) == 0) {
-            writeConditionally(host, batch.getFirst());
-        } else {
-            write(host, batch);
+        String condition = "";
+        if (changes.size() == 1 && random.nextInt(5) == 0) {
+            condition = random.nextInt(3) == 0 ? "if-absent" : "if-current";
+        }
+        String message = randomMessage(host);
+        hasCompeted = false;
+        player.perform(Verb.WRITE, host, changes.values(), randomQuorum(), message, condition);
+        if (hasCompeted) { // the seeds of the planted bugs depend on two random choices for each request
+            randomMessage(host);
+            randomQuorum();
         }
     }
 
-    private Lifetime lifetime(SimulatedHost host) {
+    private String randomLifetime() {
         int choice = random.nextInt(10);
         if (choice < expiringOfTen) {
-            return Lifetime.until(host.replica().clusterMillis() + 1 + random.nextInt(MAX_TTL_MILLIS));
+            return ":" + (1 + random.nextInt(MAX_TTL_MILLIS)) + "ms";
         }
-        return choice < expiringOfTen + whileUpOfTen ? Lifetime.WHILE_UP : Lifetime.PERMANENT;
+        return Values.flag(":while-up", choice < expiringOfTen + whileUpOfTen);
+    }
+
+    private String randomMessage(SimulatedHost host) {
+        boolean hasMessage = usesNewerFormat && !host.runsRelease02() && random.nextBoolean();
+        return Values.option("message", hasMessage ? "m" + lastValue : null);
+    }
+
+    private String randomQuorum() {
+        return Values.flag("all", random.nextInt(3) == 0);
+    }
+
+    /// @param change `-KEY`, or `KEY=VALUE` with an optional lifetime
+    static Draft draft(SimulatedHost host, String change) {
+        if (change.startsWith("-")) {
+            return Draft.delete(change.substring(1));
+        }
+        String[] parts = change.split("[=:]");
+        Draft draft = Draft.put(parts[0], parts[1].getBytes(UTF_8));
+        if (parts.length == 2) {
+            return draft;
+        }
+        return draft.with(
+                parts[2].equals("while-up")
+                        ? Lifetime.WHILE_UP
+                        : Lifetime.until(host.replica().clusterMillis()
+                                + Values.time(parts[2]).toMillis()));
+    }
+
+    private void perform(SimulatedHost host, Action action) {
+        if (!host.isUp()) {
+            return;
+        }
+        List<Draft> drafts =
+                action.list(1).stream().map(change -> draft(host, change)).toList();
+        if (action.has("if-absent") || action.has("if-current")) {
+            drafts.forEach(draft -> writeConditionally(host, action, draft));
+        } else {
+            write(host, action, drafts);
+        }
     }
 
     /// Returns whether the node has accepted the write.
-    private boolean write(SimulatedHost host, List<Draft> drafts) {
-        boolean hasMessage = usesNewerFormat && !host.runsRelease02() && random.nextBoolean();
-        Attributes attributes = Attributes.NONE.withMessage(hasMessage ? "m" + lastValue : "");
-        return host.write(drafts, attributes, random.nextInt(3) == 0 ? Quorum.ALL : Quorum.ONE) >= 0;
+    private static boolean write(SimulatedHost host, Action action, List<Draft> drafts) {
+        String message = host.runsRelease02() ? "" : action.option("message").orElse("");
+        return host.write(drafts, Attributes.NONE.withMessage(message), action.has("all") ? Quorum.ALL : Quorum.ONE)
+                >= 0;
     }
 
     /// Two clients compete with the same condition, which is sometimes wrong.
-    private void writeConditionally(SimulatedHost host, Draft draft) {
+    private void writeConditionally(SimulatedHost host, Action action, Draft draft) {
         KeyEntry entry = host.replica().map().get(draft.key());
         String current = entry == null ? Draft.ABSENT : entry.version().id().toString();
-        String expected = random.nextInt(3) == 0 ? Draft.ABSENT : current;
+        String expected = action.has("if-absent") ? Draft.ABSENT : current;
         boolean isTrue = host.replica().isReady() && expected.equals(current);
-        if (write(host, List.of(draft.ifMatch(expected)))) {
+        if (write(host, action, List.of(draft.ifMatch(expected)))) {
+            hasCompeted = true;
             Violation.unless(isTrue, "%s accepts a write of %s whose condition is wrong or unknown", host, draft.key());
             Violation.unless(
-                    !write(host, List.of(Draft.delete(draft.key()).ifMatch(expected))),
+                    !write(host, action, List.of(Draft.delete(draft.key()).ifMatch(expected))),
                     "%s accepts two writes of %s with the same condition",
                     host,
                     draft.key());

@@ -7,6 +7,9 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.Snapshot;
@@ -24,6 +27,8 @@ final class RoamingWatcher implements SimulationObserver {
     private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Simulation simulation;
+    private final Player player;
+    private final int number;
     private final Holders holders;
     private final SplittableRandom random;
 
@@ -45,8 +50,11 @@ final class RoamingWatcher implements SimulationObserver {
     private long connectedAt;
     private String lastResume = "";
 
-    RoamingWatcher(Simulation simulation, Holders holders, SplittableRandom random, int steps) {
+    RoamingWatcher(
+            Simulation simulation, Player player, int number, Holders holders, SplittableRandom random, int steps) {
         this.simulation = simulation;
+        this.player = player;
+        this.number = number;
         this.holders = holders;
         this.random = random;
         this.stepsPerMove = 2 + random.nextInt(30);
@@ -55,10 +63,27 @@ final class RoamingWatcher implements SimulationObserver {
 
     void step() {
         if (--remainingSteps < 0) {
-            connect(null);
+            if (host != null) {
+                choose(null);
+            }
         } else if (random.nextInt(host == null ? 1 + stepsPerMove / 4 : stepsPerMove) == 0) {
-            connect(host != null && random.nextBoolean() ? null : randomHost());
+            choose(host != null && random.nextBoolean() ? null : randomHost());
         }
+    }
+
+    void chooseLastHost() {
+        if (host == null) {
+            choose(randomHost());
+        }
+    }
+
+    private void choose(SimulatedHost next) {
+        player.perform(Verb.WATCH, number, Values.option("at", next));
+    }
+
+    /// @param next null to disconnect
+    void moveTo(SimulatedHost next) {
+        connect(next);
         resumeIfPossible();
     }
 
@@ -72,7 +97,7 @@ final class RoamingWatcher implements SimulationObserver {
         connectedAt = simulation.now();
     }
 
-    private void resumeIfPossible() {
+    void resumeIfPossible() {
         if (host == null || isLive || host.isPaused() || !host.replica().isReady()) {
             return;
         }
@@ -140,7 +165,7 @@ final class RoamingWatcher implements SimulationObserver {
     /// @return false if the watcher still waits for its node
     boolean finish() {
         if (host == null) {
-            connect(randomHost());
+            connect(simulation.host(number % simulation.hosts().size()));
         }
         resumeIfPossible();
         if (isLive) {

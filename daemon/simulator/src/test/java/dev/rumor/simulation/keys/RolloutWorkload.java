@@ -1,7 +1,5 @@
 package dev.rumor.simulation.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -9,17 +7,25 @@ import dev.rumor.simulation.invariant.RolloutChecker;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.keys.Applications.Harm;
 import dev.rumor.simulation.keys.Applications.Reaction;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Section;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.rollout.RolloutRequest.Deployment;
+import dev.rumor.state.usage.Use;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,6 +45,7 @@ public final class RolloutWorkload {
     private static final List<Harm> TEMPORARY_HARMS = List.of(Harm.NONE, Harm.FAILS, Harm.FAILS_LATER, Harm.CUTS_OFF);
 
     private final Simulation simulation;
+    private final Player player;
     private final SplittableRandom random;
     private final List<String> keys;
     private final Applications applications;
@@ -56,28 +63,33 @@ public final class RolloutWorkload {
     private final boolean deletes;
     private final boolean knowsUsers;
     private final Map<String, Long> outcomes = new TreeMap<>();
+    private final Set<String> started = new HashSet<>();
+    private final Set<String> usedValues = new HashSet<>();
     private int rollouts;
     private int lastValue;
 
     /// Call this before the hosts start.
     public RolloutWorkload(
-            Simulation simulation, SplittableRandom random, int steps, int maxStepMillis, boolean knowsUsers) {
+            Simulation simulation, Player player, SplittableRandom random, int steps, int maxStepMillis) {
         this.simulation = simulation;
+        this.player = player;
         this.random = random;
         this.keys = List.of("a", "b", "c").subList(0, 1 + random.nextInt(3));
         // A map near its limit forgets deletions at once.
-        int maxKeys = random.nextInt(4) == 0 ? keys.size() + 1 : 100_000;
+        player.proposeIf(random.nextInt(4) == 0, Verb.MAX_STAGED_KEYS, keys.size() + 1);
+        int maxKeys = player.script()
+                .find(Verb.MAX_STAGED_KEYS)
+                .map(each -> each.number(0))
+                .orElse(100_000);
         simulation.useKeys(new Limits(maxKeys, 1L << 30, 1 << 20));
-        this.knowsUsers = knowsUsers;
+        this.knowsUsers = player.script().all(Verb.ROLLOUTS).anyMatch(each -> each.has("users"));
         this.applications = knowsUsers
                 ? new Applications(
                         simulation,
-                        simulation.hosts().stream()
-                                .map(_ -> Program.random(random, keys))
-                                .toList())
+                        simulation.hosts().stream().map(this::program).toList())
                 : new Applications(simulation);
         this.races = new RolloutRaceCheck(simulation);
-        this.convergence = new RolloutConvergence(simulation, keys);
+        this.convergence = new RolloutConvergence(simulation, Program.KEYS);
         this.maxSoakMillis = Math.min(10_000, maxStepMillis * (1 + random.nextInt(10)));
         this.stepsPerStart = 2 + random.nextInt(steps / 6);
         this.stepsPerWrite = 8 + random.nextInt(steps);
@@ -85,24 +97,53 @@ public final class RolloutWorkload {
         this.deletes = random.nextBoolean();
         SplittableRandom moves = new SplittableRandom(simulation.options().seed());
         for (int k = 0; k < WATCHERS; k++) {
-            watchers.add(new StagedWatcher(simulation, moves.split(), keys));
+            watchers.add(new StagedWatcher(simulation, moves.split(), Program.KEYS));
         }
         watchers.forEach(simulation::observe);
+        player.on(Verb.MOVE_STAGED_WATCHERS, _ -> watchers.forEach(StagedWatcher::step));
+        player.on(Verb.OVERWRITE, action -> host(action).write(drafts(action, 1)));
+        player.on(Verb.ROLLOUT, this::start);
+        player.on(Verb.APPROVE, action -> approve(host(action), action.word(1)));
+        player.on(Verb.ABORT, action -> abort(host(action), action.word(1)));
+        player.on(Verb.RESUME, action -> resume(host(action), action.word(1), action.number("tolerate", -1)));
+        player.on(Verb.PROMOTE, action -> promote(host(action), action.word(1)));
+        player.on(Verb.SETTLE, _ -> settle());
     }
 
+    private Program program(SimulatedHost host) {
+        Program chosen = Program.random(random, keys);
+        player.propose(
+                Verb.PROGRAM,
+                host,
+                chosen.use(),
+                chosen.trait(),
+                Values.option("keys", chosen.keys().isEmpty() ? null : chosen.keys()));
+        return player.script()
+                .all(Verb.PROGRAM)
+                .filter(each -> host(each) == host)
+                .map(each -> new Program(
+                        Values.constant(Use.values(), each.word(1)),
+                        each.option("keys").map(Values::list).orElse(List.of()),
+                        Values.constant(Program.Trait.values(), each.word(2))))
+                .findFirst()
+                .orElse(Program.unknownWatcher(host.number()));
+    }
+
+    // --- random choices
+
     public void step() {
-        watchers.forEach(StagedWatcher::step);
+        player.perform(Verb.MOVE_STAGED_WATCHERS);
         if (random.nextInt(stepsPerStart) == 0 && rollouts < MAX_ROLLOUTS) {
-            start(randomHost());
+            chooseRollout(randomHost());
         }
         if (random.nextInt(stepsPerWrite) == 0) {
-            randomHost().write(List.of(change(any(keys))));
+            player.perform(Verb.OVERWRITE, randomHost(), change(any(keys)));
         }
         if (random.nextInt(stepsPerCommand) == 0 && rollouts > 0) {
             command(randomHost(), "r" + (rollouts - random.nextInt(Math.min(2, rollouts))));
         }
         if (knowsUsers && random.nextInt(4) == 0) {
-            approve(randomHost(), "r" + rollouts);
+            player.perform(Verb.APPROVE, randomHost(), "r" + rollouts);
         }
     }
 
@@ -114,31 +155,91 @@ public final class RolloutWorkload {
         return any(simulation.hosts());
     }
 
-    private Draft change(String key) {
-        return deletes && random.nextInt(4) == 0
-                ? Draft.delete(key)
-                : Draft.put(key, ("w" + ++lastValue).getBytes(UTF_8));
+    private String change(String key) {
+        if (deletes && random.nextInt(4) == 0) {
+            return "-" + key;
+        }
+        do {
+            lastValue++;
+        } while (usedValues.contains("w" + lastValue));
+        return key + "=w" + lastValue;
     }
 
-    private RolloutRequest request(SimulatedHost host) {
-        List<Draft> changes =
+    private void chooseRollout(SimulatedHost host) {
+        List<String> changes =
                 Stream.of(any(keys), any(keys)).distinct().map(this::change).toList();
-        List<String> stages = List.of(any(PLANS).split(","));
+        List<String> stages = Values.list(any(PLANS));
         Duration soak = Duration.ofMillis(1 + random.nextInt(maxSoakMillis));
-        int tolerated = random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0;
-        if (!knowsUsers || !host.isUp() || host.disk().clusterVersion().isBefore(ClusterVersion.V0_4)) {
-            return new RolloutRequest(changes, stages, soak, tolerated, Attributes.NONE);
-        }
-        Deployment deployment = random.nextBoolean()
-                ? null
-                : new Deployment(
-                        random.nextInt(4) == 0,
-                        soak.multipliedBy(stages.size() + 2).plusSeconds(1 + random.nextInt(30)),
-                        stages.size() > 1 && random.nextInt(3) == 0 ? List.of(0) : List.of());
-        return new RolloutRequest(
+        Integer tolerated = random.nextInt(4) == 0 ? 1 + random.nextInt(2) : null;
+        boolean isDeployment = asksUsers(host) && !random.nextBoolean();
+        boolean allowsUntested = isDeployment && random.nextInt(4) == 0;
+        Duration deadline =
+                isDeployment ? soak.multipliedBy(stages.size() + 2).plusSeconds(1 + random.nextInt(30)) : null;
+        boolean needsApproval = isDeployment && stages.size() > 1 && random.nextInt(3) == 0;
+        Harm harm = random.nextInt(3) > 0 ? Harm.NONE : any(knowsUsers ? List.of(Harm.values()) : TEMPORARY_HARMS);
+        boolean harmsAll = random.nextBoolean();
+        List<String> reactions = simulation.hosts().stream()
+                .map(each -> each + ":" + Values.format(harmsAll || random.nextBoolean() ? harm : Harm.NONE) + ":"
+                        + random.nextInt(maxSoakMillis) + "ms")
+                .toList();
+        player.perform(
+                Verb.ROLLOUT,
+                host,
+                "r" + (rollouts + 1),
                 changes,
                 stages,
                 soak,
+                Values.option("tolerate", tolerated),
+                Values.option("deadline", deadline),
+                Values.flag("untested", allowsUntested),
+                Values.flag("approval", needsApproval),
+                Values.option("reactions", reactions));
+    }
+
+    private void command(SimulatedHost host, String id) {
+        switch (random.nextInt(3)) {
+            case 0 -> player.perform(Verb.ABORT, host, id);
+            case 1 ->
+                player.perform(
+                        Verb.RESUME,
+                        host,
+                        id,
+                        Values.option("tolerate", random.nextBoolean() ? null : random.nextInt(3)));
+            default -> player.perform(Verb.PROMOTE, host, id);
+        }
+    }
+
+    // --- actions
+
+    private SimulatedHost host(Action action) {
+        return simulation.host(action.host(0));
+    }
+
+    private List<Draft> drafts(Action action, int index) {
+        action.list(index).forEach(change -> usedValues.add(change.substring(change.indexOf('=') + 1)));
+        return action.list(index).stream()
+                .map(change -> KeyWriters.draft(host(action), change))
+                .toList();
+    }
+
+    private boolean asksUsers(SimulatedHost host) {
+        return knowsUsers && host.isUp() && !host.disk().clusterVersion().isBefore(ClusterVersion.V0_4);
+    }
+
+    private RolloutRequest request(Action action) {
+        List<Draft> changes = drafts(action, 2);
+        int tolerated = action.number("tolerate", 0);
+        if (!asksUsers(host(action))) {
+            return new RolloutRequest(changes, action.list(3), action.time(4), tolerated, Attributes.NONE);
+        }
+        Deployment deployment = action.option("deadline")
+                .map(deadline -> new Deployment(
+                        action.has("untested"), Values.time(deadline), action.has("approval") ? List.of(0) : List.of()))
+                .orElse(null);
+        return new RolloutRequest(
+                changes,
+                action.list(3),
+                action.time(4),
                 tolerated,
                 Attributes.NONE,
                 applications.askUsers(changes),
@@ -146,19 +247,23 @@ public final class RolloutWorkload {
                 deployment);
     }
 
-    private void start(SimulatedHost host) {
-        String id = "r" + (rollouts + 1);
-        RolloutRequest request = request(host);
-        Harm harm = random.nextInt(3) > 0 ? Harm.NONE : any(knowsUsers ? List.of(Harm.values()) : TEMPORARY_HARMS);
-        boolean harmsAll = random.nextBoolean();
-        List<Reaction> reactions = simulation.hosts().stream()
-                .map(_ -> new Reaction(
-                        harmsAll || random.nextBoolean() ? harm : Harm.NONE,
-                        Duration.ofMillis(random.nextInt(maxSoakMillis))))
-                .toList();
-        if (applications.start(host, id, request, each -> reactions.get(each.number()))) {
+    private static Reaction reaction(Action action, SimulatedHost host) {
+        return action.option("reactions").map(Values::list).orElse(List.of()).stream()
+                .map(each -> each.split(":"))
+                .filter(parts -> Values.host(parts[0]) == host.number())
+                .map(parts -> new Reaction(Values.constant(Harm.values(), parts[1]), Values.time(parts[2])))
+                .findFirst()
+                .orElse(new Reaction(Harm.NONE, Duration.ZERO));
+    }
+
+    private void start(Action action) {
+        SimulatedHost host = host(action);
+        String id = action.word(1);
+        RolloutRequest request = request(action);
+        if (!started.contains(id) && applications.start(host, id, request, each -> reaction(action, each))) {
+            started.add(id);
             races.started(host, id, RolloutChecker.realChanges(host, request));
-            rollouts++;
+            rollouts = Math.max(rollouts, Integer.parseInt(id.substring(1)));
             if (!request.uses().isEmpty()) {
                 count(request.deployment() == null ? "with users" : "deployed");
             }
@@ -172,27 +277,24 @@ public final class RolloutWorkload {
         }
     }
 
-    private void command(SimulatedHost host, String id) {
-        switch (random.nextInt(3)) {
-            case 0 -> {
-                long request = host.changeRollout(node -> node.abort(id, Attributes.NONE));
-                if (request >= 0) {
-                    races.aborted(id, request);
-                }
-            }
-            case 1 -> {
-                int tolerated = random.nextBoolean() ? -1 : random.nextInt(3);
-                if (host.changeRollout(node -> node.resume(id, tolerated)) >= 0) {
-                    applications.checker().resumed(id, tolerated);
-                    count("resumed");
-                }
-            }
-            default -> {
-                if (host.changeRollout(node -> node.promote(id, Attributes.NONE)) >= 0) {
-                    applications.checker().promoted(id);
-                    count("promoted");
-                }
-            }
+    private void abort(SimulatedHost host, String id) {
+        long request = host.changeRollout(node -> node.abort(id, Attributes.NONE));
+        if (request >= 0) {
+            races.aborted(id, request);
+        }
+    }
+
+    private void resume(SimulatedHost host, String id, int tolerated) {
+        if (host.changeRollout(node -> node.resume(id, tolerated)) >= 0) {
+            applications.checker().resumed(id, tolerated);
+            count("resumed");
+        }
+    }
+
+    private void promote(SimulatedHost host, String id) {
+        if (host.changeRollout(node -> node.promote(id, Attributes.NONE)) >= 0) {
+            applications.checker().promoted(id);
+            count("promoted");
         }
     }
 
@@ -205,18 +307,12 @@ public final class RolloutWorkload {
     ///
     /// @return how many rollouts had each outcome
     public Map<String, Long> finish() {
-        Map<String, Phase> phases = settle();
-        phases.values().stream().filter(Phase.PAUSED::equals).forEach(_ -> count("paused"));
-        for (int round = 0; phases.isEmpty() && hasRoom() || phases.containsValue(Phase.PAUSED); round++) {
-            Violation.unless(round < 50, "a repaired cluster cannot start or end rollouts: %s", phases);
-            if (phases.isEmpty()) {
-                start(randomHost());
-            }
-            phases.keySet().forEach(id -> command(randomHost(), id));
-            simulation.run(Duration.ofSeconds(1));
-            phases = settle();
-        }
-        phases.forEach((id, phase) -> {
+        settle();
+        phases().values().stream().filter(Phase.PAUSED::equals).forEach(_ -> count("paused"));
+        player.play(Section.REPAIRED, this::endRollouts);
+        settle();
+        endRollouts(); // a script can leave some of them paused
+        phases().forEach((id, phase) -> {
             count(phase.name().toLowerCase(Locale.ROOT));
             if (phase != Phase.COMPLETED && races.hasFinalWrite(id)) {
                 count("undone");
@@ -225,17 +321,33 @@ public final class RolloutWorkload {
         return outcomes;
     }
 
+    private void endRollouts() {
+        for (int round = 0; phases().isEmpty() && hasRoom() || phases().containsValue(Phase.PAUSED); round++) {
+            Map<String, Phase> phases = phases();
+            Violation.unless(round < 50, "a repaired cluster cannot start or end rollouts: %s", phases);
+            if (phases.isEmpty()) {
+                chooseRollout(randomHost());
+            }
+            phases.keySet().forEach(id -> command(randomHost(), id));
+            player.perform(Verb.WAIT, Duration.ofSeconds(1));
+            player.perform(Verb.SETTLE);
+        }
+    }
+
     /// A full map refuses new keys, also in a rollout.
     private boolean hasRoom() {
         return simulation.host(0).replica().map().entries().size()
                 < simulation.keyLimits().maxKeys();
     }
 
-    private Map<String, Phase> settle() {
+    private void settle() {
         convergence.await(() -> {
             watchers.forEach(StagedWatcher::step);
-            return races.findProblem(keys);
+            return races.findProblem(Program.KEYS);
         });
+    }
+
+    private Map<String, Phase> phases() {
         return RolloutConvergence.phases(simulation.host(0));
     }
 }

@@ -4,6 +4,10 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.detection.DetectorChecker;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -28,39 +32,47 @@ final class OutagePhase {
     private static final Duration MAX_SETTLE = Duration.ofMinutes(20);
 
     private final Simulation simulation;
-    private final SplittableRandom random;
-    private final Outages outages;
+    private final Player player;
+    private final NetworkActions network;
     private final DetectorChecker checker;
 
-    OutagePhase(Simulation simulation, SplittableRandom random, Outages outages, DetectorChecker checker) {
+    OutagePhase(Simulation simulation, Player player, NetworkActions network, DetectorChecker checker) {
         this.simulation = simulation;
-        this.random = random;
-        this.outages = outages;
+        this.player = player;
+        this.network = network;
         this.checker = checker;
+        player.on(Verb.AWAIT_DETECTOR, action -> {
+            simulation.changeNetwork(NetworkConditions.GOOD.withDelay(action.delay(0)));
+            await(checker::isActive, MAX_UPGRADE, "the cluster version 0.4");
+        });
+        player.on(Verb.STEADY, this::checkSteadyState);
     }
 
-    void run(boolean checksRoutes) {
+    void choose(SplittableRandom random, Outages outages, boolean checksRoutes) {
+        int hosts = simulation.hosts().size();
         Duration maxDelay = Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 5 : 95));
-        simulation.changeNetwork(NetworkConditions.GOOD.withDelay(Delay.uniform(Duration.ZERO, maxDelay)));
-        await(checker::isActive, MAX_UPGRADE, "the cluster version 0.4");
+        player.perform(Verb.AWAIT_DETECTOR, Delay.uniform(Duration.ZERO, maxDelay));
         for (int left = 1 + random.nextInt(MAX_OUTAGES); left > 0; left--) {
             outages.inject();
-            simulation.host(random.nextInt(simulation.hosts().size())).broadcast(1, 100);
-            simulation.run(Duration.ofMillis(random.nextInt(MAX_STEP_MILLIS)));
+            player.perform(Verb.BROADCAST, simulation.host(random.nextInt(hosts)), 1, 100);
+            player.perform(Verb.WAIT, Duration.ofMillis(random.nextInt(MAX_STEP_MILLIS)));
         }
-        boolean isConstant = random.nextBoolean();
-        if (isConstant) {
-            outages.makeConstant();
+        if (random.nextBoolean()) {
+            player.perform(
+                    Verb.STEADY, Values.option("routes", checksRoutes ? simulation.host(random.nextInt(hosts)) : null));
+        } else {
+            player.perform(Verb.WAIT, UNSTEADY);
         }
+    }
+
+    private void checkSteadyState(Action action) {
+        network.makeConstant();
         simulation.run(UNSTEADY);
-        if (isConstant && checker.isUpgraded()) {
+        if (checker.isUpgraded()) {
             await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
-            if (checksRoutes) {
-                RouteCheck.run(
-                        simulation,
-                        simulation.host(random.nextInt(simulation.hosts().size())),
-                        outages.isComplete());
-            }
+            action.option("routes")
+                    .map(Values::host)
+                    .ifPresent(writer -> RouteCheck.run(simulation, simulation.host(writer), network.isComplete()));
         }
     }
 

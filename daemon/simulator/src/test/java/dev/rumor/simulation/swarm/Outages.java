@@ -3,14 +3,14 @@ package dev.rumor.simulation.swarm;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.network.Partition;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 
-/// Injects the faults that mislead a failure detector. They have their own random numbers, so they do not change
+/// Chooses the faults that mislead a failure detector. They have their own random numbers, so they do not change
 /// which other faults a seed chooses.
 final class Outages {
 
@@ -41,13 +41,10 @@ final class Outages {
     private final Simulation simulation;
     private final SplittableRandom random;
     private final int hosts;
-    private final Set<SimulatedHost> down = new HashSet<>();
-    private final Set<SimulatedHost> late = new HashSet<>();
+    private final Player player;
 
-    /// Whether no link is missing. Only the kinds up to [Kind#PARTITION] remove links.
-    private boolean isComplete = true;
-
-    Outages(Simulation simulation, SplittableRandom random) {
+    Outages(Simulation simulation, Player player, SplittableRandom random) {
+        this.player = player;
         this.simulation = simulation;
         this.random = random;
         this.hosts = simulation.hosts().size();
@@ -64,25 +61,35 @@ final class Outages {
         SimulatedHost other = simulation.host((host.number() + 1 + random.nextInt(hosts - 1)) % hosts);
         int site = 1 + random.nextInt(hosts - 1);
         Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
-        isComplete &= kind.compareTo(Kind.PARTITION) > 0;
         switch (kind) {
-            case BROKEN_LINK -> simulation.breakLink(host, other);
-            case ONE_WAY_LOSS -> simulation.loseMessages(host, other, random.nextBoolean() ? 1 : randomLoss());
-            case DIAL_ONLY -> simulation.allowOnlyDialling(host);
-            case HUB_AND_SPOKES -> simulation.partition(Partition.hub(host.number()), "hub " + host + " and spokes");
-            case GATEWAY ->
-                simulation.partition(
-                        Partition.sites(site).withGateway(host.number()), describe(site) + ", gateway " + host);
-            case TUNNEL -> connectSitesByOneLink(site);
+            case BROKEN_LINK -> player.perform(Verb.BREAK_LINK, host, other);
+            case ONE_WAY_LOSS ->
+                player.perform(
+                        Verb.LOSE_MESSAGES, host, random.nextBoolean() ? 1 : randomLoss(), Values.option("to", other));
+            case DIAL_ONLY -> player.perform(Verb.DIAL_ONLY, host);
+            case HUB_AND_SPOKES -> player.perform(Verb.HUB, host);
+            case GATEWAY -> player.perform(Verb.GATEWAY, simulation.host(site), host);
+            case TUNNEL ->
+                player.perform(
+                        Verb.TUNNEL,
+                        simulation.host(site),
+                        simulation.host(random.nextInt(site)),
+                        simulation.host(random.nextInt(site, hosts)));
             case PARTITION -> partition();
-            case PAUSE -> host.pause(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 2_001 : 30_000)));
-            case LATE_LOOP -> delayLoop(host);
-            case LOSSY_HOST -> simulation.loseMessages(host, randomLoss());
+            case PAUSE ->
+                player.perform(
+                        Verb.PAUSE, host, Duration.ofMillis(random.nextInt(random.nextBoolean() ? 2_001 : 30_000)));
+            case LATE_LOOP ->
+                player.perform(
+                        Verb.LATE_LOOP,
+                        host,
+                        Delay.uniform(Duration.ofMillis(20), Duration.ofMillis(100 + random.nextInt(3_000))));
+            case LOSSY_HOST -> player.perform(Verb.LOSE_MESSAGES, host, randomLoss());
             case RACK -> powerOffRack(host.number());
-            case KILL -> takeDown(host, SimulatedHost::kill);
-            case STOP -> takeDown(host, SimulatedHost::stop);
-            case START -> startHosts();
-            case REPAIR -> repairNetworkAndLoops();
+            case KILL -> player.perform(Verb.KILL, host, "stay-down");
+            case STOP -> player.perform(Verb.STOP, host, "stay-down");
+            case START -> player.perform(Verb.START_ALL);
+            case REPAIR -> player.perform(Verb.REPAIR_NETWORK);
         }
     }
 
@@ -90,70 +97,15 @@ final class Outages {
         return random.nextDouble(0.05, 0.4);
     }
 
-    private String describe(int site) {
-        return "two sites, the second from " + simulation.host(site);
-    }
-
-    private void connectSitesByOneLink(int site) {
-        int one = random.nextInt(site);
-        int other = random.nextInt(site, hosts);
-        simulation.partition(
-                Partition.sites(site).withLink(one, other),
-                describe(site) + ", link between " + simulation.host(one) + " and " + simulation.host(other));
-    }
-
     private void partition() {
         Partition.Shape shape = Partition.Shape.values()[random.nextInt(Partition.Shape.values().length)];
-        simulation.partition(shape.create(hosts, random), "partition " + shape);
-    }
-
-    private void delayLoop(SimulatedHost host) {
-        late.add(host);
-        host.setLoopDelay(Delay.uniform(Duration.ofMillis(20), Duration.ofMillis(100 + random.nextInt(3_000))));
+        player.perform(Verb.PARTITION, shape, RandomFaults.shuffled(simulation.hosts(), random));
     }
 
     private void powerOffRack(int first) {
         int size = 1 + random.nextInt(hosts / 2);
         for (int k = 0; k < size; k++) {
-            takeDown(simulation.host((first + k) % hosts), SimulatedHost::powerOff);
+            player.perform(Verb.POWER_OFF, simulation.host((first + k) % hosts), "stay-down");
         }
-    }
-
-    private void takeDown(SimulatedHost host, Consumer<SimulatedHost> fault) {
-        down.add(host);
-        fault.accept(host);
-    }
-
-    /// Whether a process supervisor cannot restart this host.
-    boolean keepsDown(SimulatedHost host) {
-        return down.contains(host);
-    }
-
-    boolean isComplete() {
-        return isComplete;
-    }
-
-    // --- repair
-
-    /// Leaves only links that are good or dead, and processes that run or are down.
-    void makeConstant() {
-        simulation.endPartialLoss();
-        simulation.hosts().stream().filter(late::remove).forEach(host -> host.setLoopDelay(Delay.NONE));
-    }
-
-    private void repairNetworkAndLoops() {
-        makeConstant();
-        isComplete = true;
-        simulation.repairLinks();
-        simulation.healPartition();
-    }
-
-    private void startHosts() {
-        simulation.hosts().stream().filter(down::remove).forEach(SimulatedHost::start);
-    }
-
-    void repair() {
-        repairNetworkAndLoops();
-        startHosts();
     }
 }

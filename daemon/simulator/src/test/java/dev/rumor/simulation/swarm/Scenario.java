@@ -1,9 +1,11 @@
 package dev.rumor.simulation.swarm;
 
 import dev.rumor.protocol.Settings;
-import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.network.DelayModel;
 import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -41,8 +43,6 @@ record Scenario(
         int maxPayload,
         Set<Feature> without) {
 
-    private static final Duration LONG_FORGET_AFTER = Duration.ofHours(72);
-
     /// With these, a tree has at least three levels.
     private static final int EXTRA_HOSTS = 8;
 
@@ -68,7 +68,9 @@ record Scenario(
                 gossip(random),
                 tree(random, !without.contains(Feature.TREE), isLarge),
                 deliveryBudget(random, !without.contains(Feature.BUDGET)),
-                canRemoveMembers && (removesAbsentMembers || ephemeralHosts > 0) ? forgetAfter : LONG_FORGET_AFTER,
+                canRemoveMembers && (removesAbsentMembers || ephemeralHosts > 0)
+                        ? forgetAfter
+                        : Setup.LONG_FORGET_AFTER,
                 retention(random, usesConnections && !without.contains(Feature.RETENTION)),
                 network(random),
                 delay(random, random.nextInt(4) == 0 ? 400 : 5),
@@ -110,9 +112,7 @@ record Scenario(
 
     private static NetworkConditions network(SplittableRandom random) {
         Delay delay = delay(random, 40);
-        DelayModel delays = random.nextInt(5) == 0
-                ? DelayModel.regions(new long[][] {{1, 40, 90}, {40, 1, 120}, {90, 120, 1}})
-                : DelayModel.everywhere(delay);
+        DelayModel delays = random.nextInt(5) == 0 ? Setup.REGIONS : DelayModel.everywhere(delay);
         return new NetworkConditions(
                 delays,
                 random.nextInt(4) == 0 ? 50_000L << random.nextInt(8) : 0,
@@ -188,16 +188,6 @@ record Scenario(
                 && !without.contains(Feature.FAULTS);
     }
 
-    /// The time limits of services and deployments assume a good network, and no delay of records on purpose.
-    SimulationOptions optionsForSecondCluster(int size) {
-        Delay delay = Delay.uniform(Duration.ZERO, Duration.ofMillis(1 + Math.floorMod(seed, 19)));
-        return SimulationOptions.of(size, seed)
-                .withDiskHistory()
-                .withNetwork(NetworkConditions.GOOD.withDelay(delay))
-                .withDisks(delay, Delay.NONE)
-                .withSettings(settings -> settings.withTree(tree));
-    }
-
     boolean hasSmallMembers() {
         return seed % 17 < 3 && !without.contains(Feature.SMALL);
     }
@@ -238,7 +228,8 @@ record Scenario(
     }
 
     boolean removesMembers() {
-        return forgetAfter != LONG_FORGET_AFTER || faults.keySet().stream().anyMatch(Fault::removesMember);
+        return forgetAfter != Setup.LONG_FORGET_AFTER
+                || faults.keySet().stream().anyMatch(Fault::removesMember);
     }
 
     /// Empty if the host has none. In some clusters, only a part of the hosts has a zone.
@@ -258,18 +249,49 @@ record Scenario(
         return removesMembers() && seed % 3 == 0 && host % 2 == 1 && !isEphemeral(host);
     }
 
-    SimulationOptions simulationOptions() {
-        return new SimulationOptions(
-                hosts, seed, existingCluster, usesConnections, network, syncDelay, readDelay, true, this::configure);
-    }
-
-    private Settings configure(Settings settings) {
-        int host = Integer.parseInt(settings.name().substring(1)) - 1;
-        return settings.withGossip(gossip)
-                .withTree(tree)
-                .withDeliveryBudget(deliveryBudget)
-                .withForgetAfter(isEphemeral(host), forgetAfter)
-                .withRetention(retention);
+    /// States this configuration as the settings of a script. The workloads add their own ones.
+    void proposeSettings(Player player) {
+        player.propose(Verb.SEED, seed);
+        player.propose(Verb.HOSTS, hosts);
+        player.proposeIf(!existingCluster, Verb.JOINING);
+        player.proposeIf(!usesConnections, Verb.DATAGRAMS);
+        player.proposeIf(hasSecurity(), Verb.SECURITY);
+        for (int host = 0; host < hosts; host++) {
+            player.proposeIf(isEphemeral(host), Verb.EPHEMERAL, Values.hostName(host));
+            player.proposeIf(isTransient(host), Verb.TRANSIENT, Values.hostName(host));
+        }
+        for (int host = 0; host < Math.max(hosts, ScenarioRun.MIN_DEPLOYMENT_HOSTS); host++) {
+            player.proposeIf(!zone(host).isEmpty(), Verb.ZONE, Values.hostName(host), zone(host));
+        }
+        player.propose(
+                Verb.GOSSIP, gossip.interval(), gossip.fanout(), Values.flag("no-push", !gossip.isPushEnabled()));
+        player.proposeIf(!tree.equals(Settings.Tree.DEFAULT), Verb.TREE, tree.minMembers(), tree.fanout());
+        player.proposeIf(!deliveryBudget.isZero(), Verb.DELIVERY_BUDGET, deliveryBudget);
+        player.proposeIf(!forgetAfter.equals(Setup.LONG_FORGET_AFTER), Verb.FORGET_AFTER, forgetAfter);
+        player.proposeIf(
+                !retention.equals(Settings.Retention.DEFAULT),
+                Verb.RETENTION,
+                retention.bytes(),
+                retention.maxBytes(),
+                retention.age(),
+                retention.whenFull());
+        player.propose(
+                Verb.NETWORK,
+                network.delays() instanceof DelayModel.Everywhere(Delay delay)
+                        ? Values.option("delay", delay)
+                        : "regions",
+                Values.option("bandwidth", network.bytesPerSecond()),
+                Values.option("loss", network.loss()),
+                Values.option("duplication", network.duplication()),
+                Values.option("resets", network.resetsPerSecond()));
+        player.propose(Verb.DISKS, Values.option("sync", syncDelay), Values.option("read", readDelay));
+        player.proposeIf(usesKeys(), Verb.KEYS);
+        player.proposeIf(hasRollouts(), Verb.ROLLOUTS, Values.flag("users", knowsUsers()));
+        player.proposeIf(hasRollouts() && faults.containsKey(Fault.KILL), Verb.STAGING_CRASHES);
+        player.proposeIf(hasUpgrades(), Verb.UPGRADES);
+        player.proposeIf(usesConnections && !hasDetector(), Verb.WITHOUT_DETECTOR);
+        player.proposeIf(hasServices(), Verb.SERVICES);
+        player.proposeIf(hasDeployments(), Verb.DEPLOYMENTS);
     }
 
     Fault randomFault(SplittableRandom random) {

@@ -1,13 +1,9 @@
 package dev.rumor.simulation.swarm;
 
-import dev.rumor.protocol.Quorum;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.detection.DetectorChecker;
-import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
 import dev.rumor.simulation.invariant.ReceiptChecker;
@@ -15,28 +11,36 @@ import dev.rumor.simulation.keys.DeploymentRun;
 import dev.rumor.simulation.keys.KeyWorkload;
 import dev.rumor.simulation.keys.RolloutWorkload;
 import dev.rumor.simulation.network.NetworkConditions;
-import dev.rumor.simulation.network.Partition;
-import dev.rumor.simulation.network.SimulatedConnection;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Script;
+import dev.rumor.simulation.script.Section;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.services.SickHostRun;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Runs a [Scenario] in four steps: it starts the cluster, broadcasts records and injects faults, repairs all
-/// faults, and checks that the cluster converges. Then it runs an [OutagePhase], and repeats the last two steps.
+/// Runs a [Scenario] or a [Script]: the actions of each [Section], and the repairs and checks between them.
 final class ScenarioRun {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int READERS = 2;
     private static final int STEPS_PER_OUTAGE = 15;
-    private static final int MAX_CLOCK_OFFSET_SECONDS = 400 * 86_400;
+    static final int MIN_DEPLOYMENT_HOSTS = 6;
 
+    /// Only the generators use it. The [#setup] describes the cluster.
     private final Scenario scenario;
+
+    private final Player player;
+    private final Setup setup;
+    private final HostActions hosts;
+    private final NetworkActions network;
     private final Function<Simulation, List<SimulationObserver>> observers;
     private final SplittableRandom random;
     private final Simulation simulation;
@@ -71,65 +75,81 @@ final class ScenarioRun {
     /// @param observers creates observers, which are called before the invariants are checked so that a trace
     ///     contains the event that violates an invariant
     ScenarioRun(Scenario scenario, Function<Simulation, List<SimulationObserver>> observers) {
+        this(scenario, Player.recording(), Risks.of(scenario), observers);
+    }
+
+    ScenarioRun(Script script, Function<Simulation, List<SimulationObserver>> observers) {
+        this(Scenario.of(script.seed(), Set.of()), Player.replaying(script), Risks.of(script), observers);
+    }
+
+    private ScenarioRun(
+            Scenario scenario, Player player, Risks risks, Function<Simulation, List<SimulationObserver>> observers) {
         this.scenario = scenario;
+        this.player = player;
         this.observers = observers;
         this.random = new SplittableRandom(~scenario.seed());
-        this.simulation = new Simulation(scenario.simulationOptions());
-        if (scenario.hasSecurity()) {
-            simulation.useSecurity();
-        }
+        scenario.proposeSettings(player);
+        player.propose(Verb.START_INTERVAL, Duration.ofMillis(random.nextInt(500)));
+        this.setup = new Setup(player.script());
+        this.simulation = setup.firstCluster();
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
         simulation.observe(new ReceiptChecker());
         this.clones = new Clones(simulation);
-        this.detectorChecker = scenario.usesConnections() ? DetectorChecker.of(simulation) : null;
+        this.detectorChecker = has(Verb.DATAGRAMS) ? null : DetectorChecker.of(simulation);
+        this.hosts = new HostActions(simulation, player, clones);
+        this.network = new NetworkActions(simulation, player);
         this.outageRandom = new SplittableRandom(Long.rotateLeft(~scenario.seed(), 16));
-        this.outages = new Outages(simulation, outageRandom.split());
-        checker.allowStops(this::isAllowedStop);
-        if (scenario.canCopyDisks()) {
+        this.outages = new Outages(simulation, player, outageRandom.split());
+        checker.allowStops(_ -> risks.removesMembers() || risks.copiesDisks());
+        if (risks.copiesDisks()) {
             checker.allowCopiedDisks();
         }
         SplittableRandom keyRandom = new SplittableRandom(Long.reverse(~scenario.seed()));
-        this.rollouts = scenario.hasRollouts()
-                ? new RolloutWorkload(
-                        simulation, keyRandom, scenario.steps(), scenario.maxStepMillis(), scenario.knowsUsers())
+        this.rollouts = has(Verb.ROLLOUTS)
+                ? new RolloutWorkload(simulation, player, keyRandom, scenario.steps(), scenario.maxStepMillis())
                 : null;
-        this.keys = scenario.usesKeys() ? new KeyWorkload(simulation, keyRandom.split(), scenario.steps()) : null;
-        this.storeFaults = keys == null && rollouts == null ? null : new StoreFaults(simulation, scenario);
-        this.upgrades = scenario.hasUpgrades()
-                ? new Upgrades(simulation, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
+        this.keys = has(Verb.KEYS) ? new KeyWorkload(simulation, player, keyRandom.split(), scenario.steps()) : null;
+        this.storeFaults = keys == null && rollouts == null ? null : new StoreFaults(simulation, player, scenario);
+        this.upgrades = has(Verb.UPGRADES)
+                ? new Upgrades(
+                        simulation, player, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
                 : null;
         if (upgrades != null) {
             simulation.observe(upgrades);
             if (keys != null) {
                 keys.useNewerFormat();
             }
-        } else if (scenario.usesConnections() && !scenario.hasDetector()) {
+        } else if (has(Verb.WITHOUT_DETECTOR)) {
             simulation.hosts().forEach(host -> host.install(Upgrades.RELEASE_0_3));
             detectorChecker.includeOlderReleases();
         }
-        simulation.hosts().stream()
-                .filter(host -> scenario.isTransient(host.number()))
-                .forEach(SimulatedHost::makeTransient);
-        simulation.hosts().forEach(host -> host.setZone(scenario.zone(host.number())));
         this.statusRequests =
-                new StatusRequests(simulation, new SplittableRandom(Long.rotateLeft(scenario.seed(), 32)));
+                new StatusRequests(simulation, player, new SplittableRandom(Long.rotateLeft(scenario.seed(), 32)));
         simulation.observe(statusRequests);
         SplittableRandom readerRandom = new SplittableRandom(Long.reverse(scenario.seed()));
         for (int k = 0; k < READERS; k++) {
-            RoamingReader reader = new RoamingReader(
-                    simulation, readerRandom.split(), scenario.canMissRecords(), scenario.canCopyDisks());
+            RoamingReader reader =
+                    new RoamingReader(simulation, readerRandom.split(), risks.missesRecords(), risks.copiesDisks());
             readers.add(reader);
             simulation.observe(reader);
         }
+        player.on(Verb.WAIT, action -> simulation.run(action.time(0)));
+        player.on(Verb.CLOCK, action -> setClockOffset(simulation.host(action.host(0)), action.time(1)));
+        player.on(Verb.POLL, _ -> poll());
     }
 
     DetectorChecker detectorChecker() {
         return detectorChecker;
     }
 
-    private boolean isAllowedStop(String reason) {
-        return scenario.removesMembers() || scenario.canCopyDisks();
+    /// The settings, and the actions up to the end or the failure of this run.
+    Script script() {
+        return player.script();
+    }
+
+    private boolean has(Verb setting) {
+        return setup.script().has(setting);
     }
 
     /// @param recordsRead number of records that the readers have read
@@ -147,35 +167,11 @@ final class ScenarioRun {
     /// converge
     Result run() {
         StagingCrashes crashes = new StagingCrashes(simulation, new SplittableRandom(-scenario.seed()));
-        if (rollouts != null && scenario.faults().containsKey(Fault.KILL)) {
+        if (has(Verb.STAGING_CRASHES)) {
             simulation.observe(crashes);
         }
-        simulation.start(Duration.ofMillis(random.nextInt(500)));
-        simulation.run(random.nextBoolean() ? Duration.ZERO : SECOND.multipliedBy(5));
-        for (int step = 0; step < scenario.steps(); step++) {
-            broadcastOrInjectFault();
-            if (scenario.hasEarlyOutages()) {
-                outages.injectOneIn(STEPS_PER_OUTAGE);
-            }
-            if (upgrades != null) {
-                upgrades.step();
-            }
-            if (storeFaults != null) {
-                storeFaults.step();
-            }
-            if (keys != null) {
-                keys.write(simulation.host(step % scenario.hosts()));
-            }
-            if (rollouts != null) {
-                rollouts.step();
-            }
-            simulation.run(Duration.ofMillis(random.nextInt(scenario.maxStepMillis())));
-            readers.forEach(RoamingReader::step);
-            statusRequests.step();
-            if (keys != null) {
-                keys.step();
-            }
-        }
+        simulation.start(setup.time(Verb.START_INTERVAL, Duration.ZERO));
+        player.play(Section.FAULTS, this::chooseFaults);
         crashes.stop();
         if (upgrades != null) {
             upgrades.upgradeAll();
@@ -196,15 +192,13 @@ final class ScenarioRun {
         }
         long recordsRead = readers.stream().mapToLong(RoamingReader::finish).sum();
         if (keys != null) {
-            keys.restartAlone();
+            player.play(Section.ALONE, keys::chooseLoneRestart);
         }
-        if (scenario.hasOutages()) {
-            runOutagePhase();
-        }
-        if (scenario.hasServices()) {
+        runOutagePhase();
+        if (has(Verb.SERVICES)) {
             runServices();
         }
-        if (scenario.hasDeployments()) {
+        if (has(Verb.DEPLOYMENTS)) {
             runDeployments();
         }
         return new Result(
@@ -217,22 +211,18 @@ final class ScenarioRun {
     }
 
     void runServices() {
-        Simulation second = secondCluster(Math.max(3, scenario.hosts()));
+        Simulation second = secondCluster(Math.max(3, simulation.hosts().size()));
         new SickHostRun(second, new SplittableRandom(Long.rotateLeft(scenario.seed(), 8))).run();
     }
 
     void runDeployments() {
         SplittableRandom choices = new SplittableRandom(Long.rotateLeft(scenario.seed(), 24));
-        Simulation second = secondCluster(Math.clamp(scenario.hosts(), 6, 8));
+        Simulation second = secondCluster(Math.clamp(simulation.hosts().size(), MIN_DEPLOYMENT_HOSTS, 8));
         new DeploymentRun(second, choices, name -> situations.merge(name, 1L, Long::sum)).run();
     }
 
     private Simulation secondCluster(int size) {
-        Simulation second = new Simulation(scenario.optionsForSecondCluster(size));
-        if (scenario.hasSecurity()) {
-            second.useSecurity();
-        }
-        second.hosts().forEach(host -> host.setZone(scenario.zone(host.number())));
+        Simulation second = setup.secondCluster(size);
         observers.apply(second).forEach(second::observe);
         return second;
     }
@@ -241,75 +231,56 @@ final class ScenarioRun {
         simulation.healPartition();
         // Damage that a node has not noticed yet would delay its receipts until it can fetch the records again.
         boolean checksRoutes = scenario.hasDetector() && !scenario.faults().containsKey(Fault.CORRUPT_DISK);
-        new OutagePhase(simulation, outageRandom, outages, detectorChecker).run(checksRoutes);
-        repairEverything();
-        LivenessCheck.run(simulation, checker);
+        OutagePhase phase = new OutagePhase(simulation, player, network, detectorChecker);
+        player.play(Section.OUTAGES, () -> {
+            if (scenario.hasOutages()) {
+                phase.choose(outageRandom, outages, checksRoutes);
+            }
+        });
+        if (script().actions().stream().anyMatch(each -> each.section() == Section.OUTAGES)) {
+            repairEverything();
+            LivenessCheck.run(simulation, checker);
+        }
     }
 
     // --- faults
 
-    private void broadcastOrInjectFault() {
-        SimulatedHost host = randomHost();
-        if (random.nextInt(4) == 0 && !host.isUp()) {
-            host.start();
+    private void chooseFaults() {
+        RandomFaults faults = new RandomFaults(simulation, player, scenario, random);
+        player.perform(Verb.WAIT, random.nextBoolean() ? Duration.ZERO : SECOND.multipliedBy(5));
+        for (int step = 0; step < scenario.steps(); step++) {
+            faults.step();
+            if (scenario.hasEarlyOutages()) {
+                outages.injectOneIn(STEPS_PER_OUTAGE);
+            }
+            if (upgrades != null) {
+                upgrades.step();
+            }
+            if (storeFaults != null) {
+                storeFaults.step();
+            }
+            if (keys != null) {
+                keys.write(simulation.host(step % scenario.hosts()));
+            }
+            if (rollouts != null) {
+                rollouts.step();
+            }
+            player.perform(Verb.WAIT, Duration.ofMillis(random.nextInt(scenario.maxStepMillis())));
+            if (keys != null) {
+                keys.moveWatchers();
+            }
+            player.perform(Verb.POLL);
+            statusRequests.step();
+            if (keys != null) {
+                keys.readHistory();
+            }
         }
-        if (scenario.faults().isEmpty() || random.nextInt(3) < scenario.broadcastsOfThree()) {
-            host.broadcast(1 + random.nextInt(5), random.nextInt(scenario.maxPayload()), randomQuorum());
-        } else {
-            inject(scenario.randomFault(random), host);
-        }
     }
 
-    private Quorum randomQuorum() {
-        return switch (random.nextInt(5)) {
-            case 0 -> Quorum.ALL;
-            case 1 -> Quorum.MAJORITY;
-            case 2 -> Quorum.of(1 + random.nextInt(scenario.hosts()));
-            default -> Quorum.ONE;
-        };
-    }
-
-    private SimulatedHost randomHost() {
-        return simulation.host(random.nextInt(scenario.hosts()));
-    }
-
-    private void inject(Fault fault, SimulatedHost host) {
-        SimulatedHost other = randomHost();
-        switch (fault) {
-            case KILL -> host.kill();
-            case POWER_OFF -> host.powerOff();
-            case STOP -> host.stop();
-            case PAUSE -> host.pause(Duration.ofMillis(random.nextInt(random.nextInt(5) == 0 ? 20_000 : 2_000)));
-            case CHANGE_CLOCK -> setClockOffset(host, randomClockOffset());
-            case PARTITION -> changePartition();
-            case STALL -> simulation.stall(host, other, Duration.ofMillis(random.nextInt(5_000)));
-            case LIMIT_BANDWIDTH ->
-                simulation.limitBandwidth(host, other, random.nextInt(3) == 0 ? 0 : 1_000 + random.nextInt(50_000));
-            case RESET_CONNECTION -> resetConnection();
-            case CORRUPT_DISK -> corruptDisk(host);
-            case FILL_DISK -> {
-                if (host.isDiskFull()) {
-                    host.freeDisk();
-                } else {
-                    host.fillDisk();
-                }
-            }
-            case CHANGE_DISK_SPEED -> host.setSyncDelay(Delay.uniform(Duration.ZERO, randomSyncDelay()));
-            case LOSE_DISK -> replaceDisk(host, new SimulatedDisk(true), "an empty one");
-            case RESTORE_DISK -> replaceDisk(host, host.disk().copy(random.nextDouble(), false), "an older copy");
-            case RESTORE_DISK_DETECTED ->
-                replaceDisk(host, host.disk().copy(random.nextDouble(), true), "an older copy, which the node detects");
-            case CLONE -> {
-                if (host.settings() == null || !host.settings().isEphemeral()) {
-                    clones.start(host);
-                }
-            }
-            case LEAVE -> host.leave(Duration.ofMillis(random.nextInt(2_000)));
-            case EVICT -> {
-                if (host != other) {
-                    host.evict(other, random.nextBoolean());
-                }
-            }
+    private void poll() {
+        readers.forEach(RoamingReader::step);
+        if (keys != null) {
+            keys.poll();
         }
     }
 
@@ -321,56 +292,6 @@ final class ScenarioRun {
         }
     }
 
-    private Duration randomClockOffset() {
-        int maxSeconds = random.nextInt(4) == 0 ? MAX_CLOCK_OFFSET_SECONDS : 3_600;
-        return Duration.ofSeconds(random.nextInt(2 * maxSeconds) - maxSeconds);
-    }
-
-    private Duration randomSyncDelay() {
-        return Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 10 : 2_000));
-    }
-
-    private void changePartition() {
-        Partition.Shape shape = Partition.Shape.values()[random.nextInt(Partition.Shape.values().length)];
-        if (random.nextInt(3) == 0) {
-            simulation.healPartition();
-        } else {
-            simulation.partition(shape.create(scenario.hosts(), random), "partition " + shape);
-        }
-    }
-
-    private void resetConnection() {
-        List<SimulatedConnection> connections = simulation.network().connections();
-        if (!connections.isEmpty()) {
-            connections.get(random.nextInt(connections.size())).reset();
-        }
-    }
-
-    private void replaceDisk(SimulatedHost host, SimulatedDisk disk, String description) {
-        if (!host.isUp()) {
-            host.replaceDisk(disk, description);
-            host.start();
-        }
-    }
-
-    /// Damages a random run. Unless the scenario can lose records, another member must have a copy.
-    private void corruptDisk(SimulatedHost host) {
-        List<Origin> origins = host.disk().origins();
-        if (origins.isEmpty()) {
-            return;
-        }
-        List<Run> runs = host.disk().runs(origins.get(random.nextInt(origins.size())));
-        if (runs.isEmpty()) {
-            return;
-        }
-        Run run = runs.get(random.nextInt(runs.size()));
-        boolean hasCopy = simulation.hosts().stream()
-                .anyMatch(other -> other != host && other.disk().isReadable(run));
-        if (hasCopy || scenario.canLoseRecords()) {
-            host.corruptDisk(run);
-        }
-    }
-
     // --- repair
 
     /// Restarts nodes that stop, as a process supervisor does. After a partition, a node can still detect that
@@ -379,7 +300,7 @@ final class ScenarioRun {
         simulation.observe(new SimulationObserver() {
             @Override
             public void processEnded(SimulatedHost host, String reason) {
-                if (!clones.contains(host) && !outages.keepsDown(host)) {
+                if (!clones.contains(host) && !hosts.keepsDown(host)) {
                     simulation.scheduleAfter(SECOND, host::start);
                 }
             }
@@ -388,7 +309,8 @@ final class ScenarioRun {
 
     private void repairEverything() {
         simulation.changeNetwork(NetworkConditions.GOOD);
-        outages.repair();
+        network.repair();
+        hosts.startAll();
         clones.repair();
         simulation.hosts().stream().filter(SimulatedHost::isPaused).forEach(SimulatedHost::resume);
         simulation.hosts().forEach(SimulatedHost::freeDisk);
@@ -399,7 +321,7 @@ final class ScenarioRun {
             host.endReadStalls();
             simulation.hosts().forEach(other -> simulation.limitBandwidth(host, other, 0));
             host.start();
-            if (scenario.usesConnections() && host.number() > 0) {
+            if (!has(Verb.DATAGRAMS) && host.number() > 0) {
                 // Members that have evicted each other only find each other again through a common seed.
                 host.addSeed(simulation.host(0));
             }

@@ -2,6 +2,11 @@ package dev.rumor.simulation.swarm;
 
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Script;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.history.StoredHistory;
@@ -18,6 +23,7 @@ final class StoreFaults {
     private static final int ENTRY_BYTES = 450;
 
     private final Simulation simulation;
+    private final Player player;
     private final SplittableRandom random;
 
     /// One of this number of steps has a fault; 0 for none.
@@ -26,38 +32,65 @@ final class StoreFaults {
     private final List<SimulatedHost> small = new ArrayList<>();
 
     /// Call this after the workloads have set the limits of the keys, and before the hosts start.
-    StoreFaults(Simulation simulation, Scenario scenario) {
+    StoreFaults(Simulation simulation, Player player, Scenario scenario) {
         this.simulation = simulation;
+        this.player = player;
         this.random = new SplittableRandom(Long.rotateLeft(scenario.seed(), 48));
         boolean hasFaults = random.nextBoolean() && !scenario.without().contains(Feature.COMMITS);
         this.stepsPerFault = (3 + random.nextInt(20)) * (hasFaults ? 1 : 0);
-        simulation.useHistory(new StoredHistory.Options(
+        player.propose(
+                Verb.HISTORY,
                 random.nextBoolean() ? 100 : 1 + random.nextInt(10),
                 random.nextInt(4) == 0 ? 500L << random.nextInt(5) : 64 << 20,
-                random.nextInt(3) == 0 ? 500L << random.nextInt(5) : 8 << 20));
+                random.nextInt(3) == 0 ? 500L << random.nextInt(5) : 8 << 20);
         if (scenario.hasSmallMembers()) {
             chooseSmallMembers();
         }
+        Script script = player.script();
+        script.find(Verb.HISTORY)
+                .ifPresent(each -> simulation.useHistory(
+                        new StoredHistory.Options(each.number(0), each.number(1), each.number(2))));
+        limitMemory(script.all(Verb.SMALL).toList());
     }
 
     /// A writer that ignores a member can exceed its memory. Otherwise, only concurrent writes do.
     private void chooseSmallMembers() {
         List<SimulatedHost> hosts = simulation.hosts();
         int count = random.nextInt(4) == 0 ? hosts.size() : 1 + random.nextInt(2);
-        Stream.generate(this::randomHost).limit(count).distinct().forEach(small::add);
-        List<String> ignored = small.stream()
-                .filter(_ -> random.nextInt(4) > 0)
-                .map(SimulatedHost::name)
+        List<SimulatedHost> chosen =
+                Stream.generate(this::randomHost).limit(count).distinct().toList();
+        List<SimulatedHost> ignored =
+                chosen.stream().filter(_ -> random.nextInt(4) > 0).toList();
+        long[] capacity = new long[hosts.size()];
+        long[] maxMemory = new long[hosts.size()];
+        hosts.stream().filter(chosen::contains).map(SimulatedHost::number).forEach(host -> {
+            capacity[host] = ENTRY_BYTES * (1L + random.nextInt(random.nextBoolean() ? 5 : 25));
+            maxMemory[host] = capacity[host] * (9 + random.nextInt(8)) / 8;
+        });
+        chosen.forEach(host -> player.propose(
+                Verb.SMALL,
+                host,
+                capacity[host.number()],
+                maxMemory[host.number()],
+                Values.flag("ignored", ignored.contains(host))));
+    }
+
+    private void limitMemory(List<Action> settings) {
+        List<String> ignored = settings.stream()
+                .filter(each -> each.has("ignored"))
+                .map(each -> simulation.host(each.host(0)).name())
                 .toList();
         Limits all = simulation.keyLimits();
-        for (SimulatedHost host : hosts) {
-            long capacity = small.contains(host)
-                    ? ENTRY_BYTES * (1L + random.nextInt(random.nextBoolean() ? 5 : 25))
-                    : all.capacity();
-            long maxMemory = small.contains(host) ? capacity * (9 + random.nextInt(8)) / 8 : all.maxMemory();
-            host.setKeyLimits(
-                    new Limits(all.maxKeys(), all.maxBytes(), all.maxValueBytes(), capacity, maxMemory, ignored));
+        simulation.hosts().forEach(host -> host.setKeyLimits(limits(all.capacity(), all.maxMemory(), ignored)));
+        for (Action each : settings) {
+            small.add(simulation.host(each.host(0)));
+            small.getLast().setKeyLimits(limits(each.number(1), each.number(2), ignored));
         }
+    }
+
+    private Limits limits(long capacity, long maxMemory, List<String> ignored) {
+        Limits all = simulation.keyLimits();
+        return new Limits(all.maxKeys(), all.maxBytes(), all.maxValueBytes(), capacity, maxMemory, ignored);
     }
 
     private SimulatedHost randomHost() {
@@ -70,9 +103,12 @@ final class StoreFaults {
         }
         Duration time = Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 500 : 20_000));
         if (random.nextBoolean()) {
-            randomHost().refuseCommits(time);
+            player.perform(Verb.REFUSE_COMMITS, randomHost(), time);
         } else {
-            randomHost().setCommitDelay(random.nextInt(3) == 0 ? null : Delay.uniform(Duration.ZERO, time));
+            player.perform(
+                    Verb.COMMIT_DELAY,
+                    randomHost(),
+                    Values.option("delay", random.nextInt(3) == 0 ? null : Delay.uniform(Duration.ZERO, time)));
         }
     }
 
@@ -83,9 +119,10 @@ final class StoreFaults {
             host.setCommitDelay(null);
             host.setKeyLimits(null);
         }
+        player.proposeIf(random.nextBoolean() && !small.isEmpty(), Verb.KILL_SMALL_AT_REPAIR);
         small.stream()
                 .filter(SimulatedHost::isUp)
-                .forEach(random.nextBoolean() ? SimulatedHost::kill : SimulatedHost::stop);
+                .forEach(player.script().has(Verb.KILL_SMALL_AT_REPAIR) ? SimulatedHost::kill : SimulatedHost::stop);
         small.clear();
     }
 }

@@ -38,6 +38,7 @@ public final class Swarm {
     private final AtomicLong simulatedNanos = new AtomicLong();
     private final Map<String, Long> rollouts = new ConcurrentSkipListMap<>();
     private final Map<String, Long> situations = new ConcurrentSkipListMap<>();
+    private Consumer<Failure> listener = _ -> {};
 
     /// @param endSeed the first seed that is not used
     /// @param without features that the scenarios do not use
@@ -46,6 +47,11 @@ public final class Swarm {
         this.endSeed = endSeed;
         this.without = without;
         this.traceDirectory = traceDirectory;
+    }
+
+    /// The thread that finds a failure calls the listener.
+    void onFailure(Consumer<Failure> newListener) {
+        listener = newListener;
     }
 
     /// Runs all seeds, or stops early when `shouldStop` returns true.
@@ -68,7 +74,9 @@ public final class Swarm {
             try {
                 add(new ScenarioRun(Scenario.of(seed, without)).run());
             } catch (RuntimeException | Error cause) {
-                failures.add(new Failure(seed, cause));
+                Failure failure = new Failure(seed, cause);
+                failures.add(failure);
+                listener.accept(failure);
             }
             completed.incrementAndGet();
         }
@@ -160,7 +168,11 @@ public final class Swarm {
     }
 
     /// A violation has a message that explains it. Other exceptions are bugs, so their place is more important.
-    private static String describe(Throwable cause) {
+    static String describe(Throwable cause) {
+        return explain(cause).replaceAll("\\R", " ");
+    }
+
+    private static String explain(Throwable cause) {
         if (cause instanceof Violation) {
             return cause.getMessage();
         }

@@ -1,11 +1,20 @@
 package dev.rumor.simulation.swarm;
 
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.script.Script;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The command `daemon/simulator/src/test/swarm`.
 final class SwarmCommand {
@@ -18,6 +27,8 @@ final class SwarmCommand {
         Usage: swarm [--for TIME | --seeds N] [--first SEED] [--jobs N] [--traces DIR] [--without FEATURES]
                swarm --seed SEED [--traces DIR] [--without FEATURES]
                swarm --trace SEED [--without FEATURES]
+               swarm --shrink SEED|FILE [--for TIME] [--traces DIR] [--without FEATURES]
+               swarm --replay FILE [--seed SEED]
                swarm --planted [TEXT]
 
           --for TIME     Run for this time, for example 90s, 10m or 8h. Default: 1m.
@@ -27,6 +38,9 @@ final class SwarmCommand {
           --reports N    Print at most this number of failed seeds. Default: 5.
           --seed SEED    Run one seed. If it fails, print a trace.
           --trace SEED   Run one seed, and print a line for each event with its effects.
+          --shrink SEED  Save a failing seed, or a failing file, as a short scenario file among the traces.
+                         After the time of --for, save the shortest one so far.
+          --replay FILE  Run a scenario file, and print its trace. --seed selects another timing.
           --without LIST Leave out some features: %s.
           --rollouts     Run staged rollouts in every cluster. The same as --without unstaged.
           --planted      Add one bug at a time to the protocol, and print a seed that finds it.
@@ -39,6 +53,8 @@ final class SwarmCommand {
     private long firstSeed = -1;
     private long onlySeed = -1;
     private long tracedSeed = -1;
+    private String shrunk;
+    private Path replayed;
     private int jobs = Runtime.getRuntime().availableProcessors();
     private long reports = 5;
     private final Set<Feature> without = EnumSet.noneOf(Feature.class);
@@ -54,11 +70,11 @@ final class SwarmCommand {
         }
         try {
             command.parse(List.of(args));
-        } catch (IllegalArgumentException e) {
+            System.exit(command.run());
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             System.err.println("swarm: " + e.getMessage() + "; see swarm --help");
             System.exit(2);
         }
-        System.exit(command.run());
     }
 
     private void parse(List<String> arguments) {
@@ -78,6 +94,8 @@ final class SwarmCommand {
                 case "--first" -> firstSeed = number(name, value);
                 case "--seed" -> onlySeed = number(name, value);
                 case "--trace" -> tracedSeed = number(name, value);
+                case "--shrink" -> shrunk = value;
+                case "--replay" -> replayed = Path.of(value);
                 case "--jobs" -> jobs = (int) Math.min(256, Math.max(1, number(name, value)));
                 case "--reports" -> reports = number(name, value);
                 case "--without" -> without.addAll(Feature.parse(value));
@@ -102,16 +120,56 @@ final class SwarmCommand {
     }
 
     private int run() throws InterruptedException {
+        if (shrunk != null) {
+            return shrink();
+        }
+        if (replayed != null) {
+            Script script = Script.read(replayed);
+            return trace(new ScenarioRun(onlySeed < 0 ? script : script.withSeed(onlySeed), SwarmCommand::printer));
+        }
         if (tracedSeed >= 0) {
-            return trace();
+            Scenario scenario = Scenario.of(tracedSeed, without);
+            scenario.describe().forEach(System.out::println);
+            return trace(new ScenarioRun(scenario, SwarmCommand::printer));
         }
         return onlySeed >= 0 ? runOne() : runAll();
     }
 
-    private int trace() {
-        Scenario scenario = Scenario.of(tracedSeed, without);
-        scenario.describe().forEach(System.out::println);
-        new ScenarioRun(scenario, simulation -> List.of(new EventTrace(simulation, System.out::println))).run();
+    private static List<SimulationObserver> printer(Simulation simulation) {
+        return List.of(new EventTrace(simulation, System.out::println));
+    }
+
+    private static int trace(ScenarioRun run) {
+        Optional<Throwable> failure = Reproduction.failure(run);
+        failure.ifPresent(cause -> cause.printStackTrace(System.out));
+        System.out.println(
+                failure.map(cause -> "failed: " + Swarm.describe(cause)).orElse("succeeded"));
+        return failure.isPresent() ? 1 : 0;
+    }
+
+    private int shrink() {
+        ScenarioRun run = shrunk.matches("[0-9]+")
+                ? new ScenarioRun(Scenario.of(number("--shrink", shrunk), without))
+                : new ScenarioRun(Script.read(Path.of(shrunk)), _ -> List.of());
+        Path file = traces.resolve("shrunk-"
+                + Path.of(shrunk).getFileName().toString().replaceAll("^shrunk-|\\.scenario$", "") + ".scenario");
+        long start = System.nanoTime();
+        Optional<String> text = Reproduction.shrink(run, () -> System.nanoTime() - start > time.toNanos());
+        if (text.isEmpty()) {
+            System.err.println("swarm: " + shrunk + " does not fail, so there is nothing to shrink");
+            return 1;
+        }
+        System.out.println(text.get());
+        try {
+            Files.createDirectories(traces);
+            Files.writeString(file, text.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e, e);
+        }
+        System.out.println("saved in " + file
+                + (System.nanoTime() - start > time.toNanos()
+                        ? "; the time is over, so shrink this file to continue"
+                        : ""));
         return 0;
     }
 
@@ -127,6 +185,8 @@ final class SwarmCommand {
         long first = firstSeed >= 0 ? firstSeed : hasSeedLimit ? 1 : System.currentTimeMillis();
         long start = System.nanoTime();
         Swarm swarm = new Swarm(first, hasSeedLimit ? first + seeds : Long.MAX_VALUE, without, traces);
+        swarm.onFailure(failure -> System.out.println(
+                (isTerminal() ? "\n" : "") + "seed " + failure.seed() + " failed: " + Swarm.describe(failure.cause())));
         Thread progress = Thread.ofPlatform().daemon().start(() -> printProgress(swarm));
         swarm.run(jobs, () -> !hasSeedLimit && System.nanoTime() - start > time.toNanos());
         progress.interrupt();
@@ -137,6 +197,12 @@ final class SwarmCommand {
         System.out.printf(
                 "%s; first seed %d, %.1f s with %d threads, %,.0f events/s%n",
                 swarm.summary(), first, seconds, jobs, swarm.events() / seconds);
+        failures.stream()
+                .collect(Collectors.groupingBy(
+                        each -> Reproduction.kind(each.cause()),
+                        TreeMap::new,
+                        Collectors.mapping(Swarm.Failure::seed, Collectors.toList())))
+                .forEach((kind, failed) -> System.out.println("failures at " + kind + ": " + failed));
         if (!swarm.rollouts().isEmpty()) {
             System.out.println("rollouts: " + swarm.rollouts());
             System.out.println("deployments: " + swarm.situations());
@@ -144,24 +210,18 @@ final class SwarmCommand {
         return failures.isEmpty() ? 0 : 1;
     }
 
+    private static boolean isTerminal() {
+        return System.console() != null && System.console().isTerminal();
+    }
+
     private static void printProgress(Swarm swarm) {
-        boolean isTerminal = System.console() != null && System.console().isTerminal();
-        int announced = 0;
         try {
-            while (true) {
+            while (isTerminal()) {
                 Thread.sleep(1_000);
-                List<Swarm.Failure> failures = swarm.failures();
-                for (; announced < failures.size(); announced++) {
-                    Swarm.Failure next = failures.get(announced);
-                    System.err.println((isTerminal ? "\n" : "") + "found after " + swarm.completed() + " seeds: seed "
-                            + next.seed());
-                }
-                if (isTerminal) {
-                    System.err.print("\r" + swarm.summary() + " ");
-                }
+                System.err.print("\r" + swarm.summary() + " ");
             }
         } catch (InterruptedException done) {
-            System.err.print(isTerminal ? "\n" : "");
+            System.err.println();
         }
     }
 }

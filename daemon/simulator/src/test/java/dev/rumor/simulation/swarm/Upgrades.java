@@ -9,6 +9,10 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Action;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -27,6 +31,7 @@ final class Upgrades implements SimulationObserver {
     private static final int MAX_SECONDS_TO_RISE = 60;
 
     private final Simulation simulation;
+    private final Player player;
     private final SplittableRandom random;
 
     /// One of this number of steps installs a release.
@@ -37,8 +42,9 @@ final class Upgrades implements SimulationObserver {
 
     private int next;
 
-    Upgrades(Simulation simulation, SplittableRandom random, int steps) {
+    Upgrades(Simulation simulation, Player player, SplittableRandom random, int steps) {
         this.simulation = simulation;
+        this.player = player;
         this.random = random;
         this.stepsPerChange = 1 + random.nextInt(1 + steps / simulation.hosts().size());
         int hosts = simulation.hosts().size();
@@ -48,7 +54,21 @@ final class Upgrades implements SimulationObserver {
             default -> hosts / 2;
         };
         int oldOfFour = 1 + random.nextInt(4);
-        simulation.hosts().forEach(host -> host.install(random.nextInt(4) < oldOfFour ? oldRelease(host) : CURRENT));
+        simulation
+                .hosts()
+                .forEach(host -> player.proposeIf(random.nextInt(4) < oldOfFour, Verb.INSTALL, host, oldRelease(host)));
+        player.script()
+                .all(Verb.INSTALL)
+                .forEach(action -> simulation.host(action.host(0)).install(software(action)));
+        player.on(Verb.UPGRADE, action -> restart(simulation.host(action.host(0)), software(action)));
+    }
+
+    private static String software(Action action) {
+        String release = action.word(1).replace("current", CURRENT);
+        return action.option("held-at")
+                .map(held -> ClusterVersion.supportedBy(held.replace("current", CURRENT))
+                        .asLimitOf(release))
+                .orElse(release);
     }
 
     private String oldRelease(SimulatedHost host) {
@@ -59,8 +79,11 @@ final class Upgrades implements SimulationObserver {
         if (random.nextInt(stepsPerChange) == 0) {
             SimulatedHost host = simulation.host(next++ % simulation.hosts().size());
             int choice = random.nextInt(8);
-            String held = ClusterVersion.supportedBy(oldRelease(host)).asLimitOf(CURRENT);
-            restart(host, choice == 0 ? oldRelease(host) : choice == 1 ? held : CURRENT);
+            player.perform(
+                    Verb.UPGRADE,
+                    host,
+                    choice == 0 ? oldRelease(host) : "current",
+                    Values.option("held-at", choice == 1 ? oldRelease(host) : null));
         }
     }
 
