@@ -53,6 +53,7 @@ public final class Simulation {
     private final SimulatedNetwork network;
     private final Observers observers = new Observers();
     private final RecordEncoder encoder = new RecordEncoder();
+    private final Exemptions exemptions = new Exemptions();
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final Map<String, SimulatedHost> hostsByName = new HashMap<>();
     private final List<String> names = new ArrayList<>();
@@ -348,6 +349,10 @@ public final class Simulation {
 
     Observers observers() {
         return observers;
+    }
+
+    public Exemptions exemptions() {
+        return exemptions;
     }
 
     public RecordEncoder encoder() {

@@ -1,6 +1,8 @@
 package dev.rumor.simulation.detection;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Exemption;
+import dev.rumor.simulation.Exemptions;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.network.SimulatedConnection;
 import java.time.Duration;
@@ -25,9 +27,11 @@ final class AccuracyCheck {
     private static final Duration RETURN = Duration.ofSeconds(45);
 
     private final Map<SimulatedHost, ProcessView> processes;
+    private final Exemptions exemptions;
     private final Consumer<String> violations;
 
-    AccuracyCheck(Map<SimulatedHost, ProcessView> processes, Consumer<String> violations) {
+    AccuracyCheck(Map<SimulatedHost, ProcessView> processes, Exemptions exemptions, Consumer<String> violations) {
+        this.exemptions = exemptions;
         this.processes = processes;
         this.violations = violations;
     }
@@ -42,14 +46,16 @@ final class AccuracyCheck {
         }
     }
 
-    private static boolean hasAtMostAShortPause(ProcessView one, ProcessView other, long since, long now) {
+    private boolean hasAtMostAShortPause(ProcessView one, ProcessView other, long since, long now) {
         ProcessView paused = one.isAwakeSince(since) ? other : one;
         ProcessView awake = paused == one ? other : one;
         return awake.isAwakeSince(since)
                 && (paused.isAwakeSince(since)
                         || paused.hasAtMostOnePauseSince(since)
                                 && paused.pauseNanos(now) <= PAUSE.toNanos()
-                                && hasMostlyGoodConnections(paused.host, since));
+                                && !exemptions.excuse(
+                                        Exemption.PAUSE_WHILE_SUSPECTED,
+                                        !hasMostlyGoodConnections(paused.host, since)));
     }
 
     private static boolean hasMostlyGoodConnections(SimulatedHost host, long since) {

@@ -1,5 +1,7 @@
 package dev.rumor.simulation.detection;
 
+import dev.rumor.simulation.Exemption;
+import dev.rumor.simulation.Exemptions;
 import dev.rumor.simulation.SimulatedHost;
 import java.time.Duration;
 import java.util.BitSet;
@@ -17,9 +19,11 @@ final class CompletenessCheck {
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Contacts contacts;
+    private final Exemptions exemptions;
     private final Consumer<String> violations;
 
-    CompletenessCheck(List<SimulatedHost> hosts, Consumer<String> violations) {
+    CompletenessCheck(List<SimulatedHost> hosts, Exemptions exemptions, Consumer<String> violations) {
+        this.exemptions = exemptions;
         hosts.forEach(host -> numbers.put(host.name(), host.number()));
         this.contacts = new Contacts(hosts.size(), LIMIT);
         this.violations = violations;
@@ -34,11 +38,12 @@ final class CompletenessCheck {
         BitSet[] partners = contacts.findPartners(now);
         for (ProcessView judge : processes) {
             BitSet reached = partners[judge.host.number()];
-            if (judge.couldJudgeSince(since) && reached.cardinality() < numbers.size()) {
+            if (judge.isAwakeSince(since) && reached.cardinality() < numbers.size()) {
                 judge.verdicts().stream()
                         .filter(verdict -> !verdict.isAbsent() && verdict.knownSince() <= since)
                         .map(verdict -> verdict.member().name())
                         .filter(name -> !reached.get(numbers.getOrDefault(name, numbers.size())))
+                        .filter(_ -> !exemptions.excuse(Exemption.JUDGE_WAITS_FOR_DISK, !judge.couldJudgeSince(since)))
                         .forEach(name -> violations.accept(name + " is not absent at " + judge.host
                                 + ", although nothing has connected them for " + LIMIT.toSeconds() + " s"));
             }

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -47,11 +48,16 @@ public final class DetectorChecker implements SimulationObserver {
     private DetectorChecker(Simulation simulation) {
         this.simulation = simulation;
         this.steadyState = new SteadyState(simulation);
-        this.accuracy = new AccuracyCheck(processes, text -> report(Property.ACCURACY, text));
-        this.completeness = new CompletenessCheck(simulation.hosts(), text -> report(Property.COMPLETENESS, text));
+        this.accuracy =
+                new AccuracyCheck(processes, simulation.exemptions(), text -> reportIfActive(Property.ACCURACY, text));
+        this.completeness = new CompletenessCheck(
+                simulation.hosts(), simulation.exemptions(), text -> reportIfActive(Property.COMPLETENESS, text));
         this.stability = new StabilityCheck(text -> report(Property.STABILITY, text));
-        this.removals =
-                new RemovalCheck(simulation.hosts(), completeness.contacts(), text -> report(Property.MAJORITY, text));
+        this.removals = new RemovalCheck(
+                simulation.hosts(),
+                completeness.contacts(),
+                simulation.exemptions(),
+                text -> report(Property.MAJORITY, text));
         this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
     }
 
@@ -70,6 +76,12 @@ public final class DetectorChecker implements SimulationObserver {
     /// Passes each violation to this consumer. By default, the first one throws a [Violation].
     public void reportTo(BiConsumer<Property, String> consumer) {
         violations = consumer;
+    }
+
+    private void reportIfActive(Property property, String text) {
+        if (!simulation.exemptions().excuse(Exemption.DETECTOR_NOT_ACTIVE, !isActive())) {
+            report(property, text);
+        }
     }
 
     private void report(Property property, String text) {
@@ -217,7 +229,7 @@ public final class DetectorChecker implements SimulationObserver {
     }
 
     private void verdictChanged(ProcessView judge, ProcessView.@Nullable Verdict before, ProcessView.Verdict after) {
-        if (isActive() && before != null && !before.isAbsent() && after.isAbsent()) {
+        if (before != null && !before.isAbsent() && after.isAbsent()) {
             accuracy.turnedAbsent(judge, after.member().origin(), simulation.now());
         }
         if (mustBeIdle()) {
@@ -228,10 +240,8 @@ public final class DetectorChecker implements SimulationObserver {
     private void checkTimeLimits(long now) {
         nextCheck = now + INTERVAL_NANOS;
         steadyState.addExistingConnections();
-        if (isActive()) {
-            accuracy.checkAbsentMembers(now);
-            completeness.check(processes.values(), now);
-        }
+        accuracy.checkAbsentMembers(now);
+        completeness.check(processes.values(), now);
         if (mustBeIdle()) {
             idleCost.check(processes.values(), now);
         } else {

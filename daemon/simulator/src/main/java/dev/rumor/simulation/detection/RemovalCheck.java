@@ -3,6 +3,8 @@ package dev.rumor.simulation.detection;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Exemption;
+import dev.rumor.simulation.Exemptions;
 import dev.rumor.simulation.SimulatedHost;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -15,12 +17,14 @@ final class RemovalCheck {
 
     private final List<SimulatedHost> hosts;
     private final Contacts contacts;
+    private final Exemptions exemptions;
     private final Consumer<String> violations;
 
     /// Only the first node decides. The others merge its removal.
     private final Set<Origin> removed = new HashSet<>();
 
-    RemovalCheck(List<SimulatedHost> hosts, Contacts contacts, Consumer<String> violations) {
+    RemovalCheck(List<SimulatedHost> hosts, Contacts contacts, Exemptions exemptions, Consumer<String> violations) {
+        this.exemptions = exemptions;
         this.hosts = hosts;
         this.contacts = contacts;
         this.violations = violations;
@@ -31,7 +35,7 @@ final class RemovalCheck {
         List<Member> members =
                 judge.verdicts().stream().map(ProcessView.Verdict::member).toList();
         boolean needsMajority = members.stream().anyMatch(each -> each.origin().equals(origin) && needsMajority(each));
-        if (!removed.add(origin) || !needsMajority || !judge.usesDetector()) {
+        if (!removed.add(origin) || !needsMajority) {
             return;
         }
         BitSet partners = contacts.findPartners(now)[judge.host.number()];
@@ -45,7 +49,7 @@ final class RemovalCheck {
                         || !removed.contains(each.origin())
                         || reached.contains(each.name()))
                 .count();
-        if (2 * count <= remaining) {
+        if (2 * count <= remaining && !exemptions.excuse(Exemption.OLDER_RELEASE, !judge.usesDetector())) {
             violations.accept(judge.host + " removes " + origin + ", but reaches only " + reached + " of " + remaining
                     + " members");
         }

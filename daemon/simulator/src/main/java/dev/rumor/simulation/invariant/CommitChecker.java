@@ -10,6 +10,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.ReferenceModel.BroadcastRun;
 import java.util.HashMap;
@@ -78,14 +79,16 @@ final class CommitChecker {
         }
         BroadcastRun run = run(process, commit.origin(), commit.upTo());
         Violation.unless(
-                directories.countStored(run) >= commit.members() || model.isInUndetectedBranch(run),
+                directories.countStored(run) >= commit.members()
+                        || simulation.exemptions().excuse(Exemption.UNDETECTED_FORK, model.isInUndetectedBranch(run)),
                 "%s reports that %d members have stored %s, but only %d have",
                 process.host,
                 commit.members(),
                 run.run(),
                 directories.countStored(run));
-        if (!model.isInUndetectedBranch(run)) {
-            requireQuorum(process, run, commit.isComplete() ? Quorum.ALL : Quorum.MAJORITY, "reports as committed");
+        Quorum quorum = commit.isComplete() ? Quorum.ALL : Quorum.MAJORITY;
+        if (!simulation.exemptions().accept(() -> isReached(process, run, quorum) || isAfterUndetectedFork(run))) {
+            throw violation(process, run, "reports as committed");
         }
         known.put(commit.origin(), commit.upTo());
     }
@@ -94,7 +97,9 @@ final class CommitChecker {
         if (removal.storedUpTo() > closed.getOrDefault(removal.origin(), 0L)) {
             closed.put(removal.origin(), removal.storedUpTo());
             List<BroadcastRun> candidates = model.runsBefore(removal.origin(), removal.storedUpTo());
-            if (candidates.stream().noneMatch(run -> isReached(process, run, Quorum.ALL))) {
+            if (!simulation
+                    .exemptions()
+                    .accept(() -> candidates.stream().anyMatch(run -> isReached(process, run, Quorum.ALL)))) {
                 candidates.forEach(run -> requireQuorum(process, run, Quorum.ALL, "closes the log after"));
             }
         }
@@ -143,20 +148,29 @@ final class CommitChecker {
             if (isMajorityEnough && removable.upTo() <= majority.number()) {
                 continue; // another member has announced this, possibly when it knew other active members
             }
-            boolean isStored = candidates.stream()
-                    .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
-                            || model.isInUndetectedBranch(run)
-                            || isMajorityEnough && isReached(process, run, Quorum.MAJORITY)
-                            || isFull(process, retention) && isStoredWithoutSmall(active, run));
+            boolean isStored = simulation
+                    .exemptions()
+                    .accept(() -> candidates.stream()
+                            .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
+                                    || isAfterUndetectedFork(run)
+                                    || isMajorityEnough && isReached(process, run, Quorum.MAJORITY)
+                                    || isFull(process, retention) && isStoredWithoutSmall(active, run)));
             if (!isStored && !candidates.isEmpty()) {
                 throw violation(process, candidates.getFirst(), "trims");
             }
         }
     }
 
+    private boolean isAfterUndetectedFork(BroadcastRun run) {
+        return model.isInUndetectedBranch(run) && simulation.exemptions().allow(Exemption.UNDETECTED_FORK);
+    }
+
     private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run) {
         return active.stream().anyMatch(each -> directories.hasStored(each, run))
-                && active.stream().allMatch(each -> tooSmall.contains(each) || directories.hasStored(each, run));
+                && active.stream()
+                        .allMatch(each -> directories.hasStored(each, run)
+                                || tooSmall.contains(each)
+                                        && simulation.exemptions().allow(Exemption.TRIM_WITHOUT_SMALL_MEMBER));
     }
 
     /// A node makes room before the log reaches its maximum.
@@ -169,7 +183,7 @@ final class CommitChecker {
     /// Committed records remain committed when other members become active. The node can announce the commit
     /// later.
     private void requireQuorum(ProcessHistory process, BroadcastRun run, Quorum quorum, String statement) {
-        if (!isReached(process, run, quorum)) {
+        if (!simulation.exemptions().accept(() -> isReached(process, run, quorum))) {
             throw violation(process, run, statement);
         }
     }
@@ -184,7 +198,11 @@ final class CommitChecker {
     private boolean hasQuorum(List<Origin> active, BroadcastRun run, Quorum quorum) {
         int stored = 0;
         for (Origin member : active) {
-            stored += directories.hasStored(member, run) || directories.isRemoved(member) ? 1 : 0;
+            stored += directories.hasStored(member, run)
+                            || directories.isRemoved(member)
+                                    && simulation.exemptions().allow(Exemption.QUORUM_WITHOUT_REMOVED_MEMBER)
+                    ? 1
+                    : 0;
         }
         return stored >= quorum.size(countMembers(active));
     }

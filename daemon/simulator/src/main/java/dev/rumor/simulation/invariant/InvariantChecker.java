@@ -11,6 +11,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -263,11 +264,13 @@ public final class InvariantChecker implements SimulationObserver {
     private boolean canProvide(ProcessHistory process, SimulatedHost other, Run run) {
         Origin directory = other.disk().origin();
         return directory != null
-                && !isCloned(process.host)
-                && !isCloned(other)
-                && !wasJustRestored(other)
                 && process.members().isMember(directory)
-                && other.disk().isReadable(run);
+                && other.disk().isReadable(run)
+                && !simulation
+                        .exemptions()
+                        .excuse(
+                                Exemption.SKIP_BESIDE_COPY,
+                                isCloned(process.host) || isCloned(other) || wasJustRestored(other));
     }
 
     /// A backup can contain records that the previous disk had lost. The last answers of the previous process can
@@ -357,7 +360,12 @@ public final class InvariantChecker implements SimulationObserver {
 
     private void receiptsAreCorrect(ProcessHistory process, Message.Receipt receipt) {
         // If the directory was copied, the receipt can be that of the other process.
-        if (process.isDirectory(receipt.member()) && !canCopyDisks) {
+        if (process.isDirectory(receipt.member())
+                && !simulation
+                        .exemptions()
+                        .excuse(
+                                Exemption.STATEMENT_OF_COPY,
+                                canCopyDisks && !process.hasStored(receipt.origin(), receipt.upTo()))) {
             nodesReportOnlyDurableRecords(process, receipt.origin(), receipt.upTo());
             return;
         }
@@ -438,7 +446,7 @@ public final class InvariantChecker implements SimulationObserver {
             model.addMember(member);
         }
         Violation.unless(
-                canCopyDisks || model.isPublished(member),
+                model.isPublished(member) || simulation.exemptions().excuse(Exemption.STATEMENT_OF_COPY, canCopyDisks),
                 "%s changes the entry of a member, which has never published %s",
                 process.host,
                 member);
@@ -448,7 +456,7 @@ public final class InvariantChecker implements SimulationObserver {
 
     @Override
     public void storedBeforeStart(Run run) {
-        model.addBroadcast(run, simulation.now(), false);
+        model.addBroadcast(run, simulation.now(), () -> false);
         model.addAcknowledged(model.run(run.end()));
     }
 
@@ -468,7 +476,11 @@ public final class InvariantChecker implements SimulationObserver {
         }
         processes.remove(host);
         Violation.unless(
-                reason.isEmpty() || reason.equals("stopped") || isAllowedStop.test(reason),
+                reason.isEmpty()
+                        || reason.equals("stopped")
+                        || simulation
+                                .exemptions()
+                                .excuse(Exemption.STOP_AFTER_REMOVAL_OR_COPY, isAllowedStop.test(reason)),
                 "%s stops: %s",
                 host,
                 reason);
@@ -476,7 +488,8 @@ public final class InvariantChecker implements SimulationObserver {
 
     @Override
     public void recordsEncoded(SimulatedHost host, Run run) {
-        model.addBroadcast(run, simulation.now(), canCopyDisks);
+        model.addBroadcast(
+                run, simulation.now(), () -> simulation.exemptions().excuse(Exemption.REUSED_NUMBER, canCopyDisks));
         ProcessHistory process = processes.get(host);
         ProcessLog log = process.log(run.origin());
         Violation.unless(

@@ -7,6 +7,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -48,15 +49,20 @@ public final class LivenessCheck {
     private final InvariantChecker checker;
     private final ReferenceModel model;
 
-    /// The acknowledged runs that were on any disk when the check began, by their end.
+    private final List<ReferenceModel.BroadcastRun> acknowledged;
+
+    /// The runs that were on any disk when the check began, by their end.
     private final Map<Position, Run> surviving = new LinkedHashMap<>();
 
     private final Duration limit;
+    private final Duration timeForSkips;
 
     private LivenessCheck(Simulation simulation, InvariantChecker checker) {
         this.simulation = simulation;
         this.checker = checker;
         this.model = checker.model();
+        this.acknowledged = model.acknowledgedRuns();
+        this.timeForSkips = SKIP_TIME.multipliedBy(countLostRuns());
         for (SimulatedHost host : simulation.hosts()) {
             boolean hasLeft = host.disk().entry("removal " + host.disk().origin()) != null;
             // If its directory was copied, the node may still have to stop because another one has its name.
@@ -65,12 +71,10 @@ public final class LivenessCheck {
                 continue; // it starts with an empty disk
             }
             for (Origin origin : host.disk().origins()) {
-                host.disk().readableRuns(origin).stream()
-                        .filter(model::isRequired)
-                        .forEach(run -> surviving.putIfAbsent(run.end(), run));
+                host.disk().readableRuns(origin).forEach(run -> surviving.putIfAbsent(run.end(), run));
             }
         }
-        limit = LIMIT.plus(SKIP_TIME.multipliedBy(countLostRuns()))
+        limit = LIMIT.plus(timeForSkips)
                 .plus(WAITING_RECORD_TIME.multipliedBy(countWaitingRecords()))
                 .plus(simulation.hasSecurity() ? CONFIRMATION_TIME : Duration.ZERO);
     }
@@ -112,6 +116,10 @@ public final class LivenessCheck {
             elapsed = elapsed.plus(INTERVAL);
             problem = findProblem();
         }
+        simulation
+                .exemptions()
+                .excuse(Exemption.SLOW_SKIP, elapsed.minus(INTERVAL).compareTo(limit.minus(timeForSkips)) >= 0);
+        simulation.exemptions().accept(() -> findMissingRecords().isEmpty());
     }
 
     /// Returns the first difference from a converged cluster, or an empty string.
@@ -220,15 +228,30 @@ public final class LivenessCheck {
     private String findMissingRecords() {
         for (SimulatedHost host : simulation.hosts()) {
             Set<Position> stored = storedRuns(host.disk());
-            for (Run run : surviving.values()) {
-                // Nodes can skip records while only a removed member has them, even if that member returns later.
-                boolean isTrimmed = canTrim(host) && (model.wasTrimmed(run) || isHidden(host, run));
-                if (model.isRequired(run) && !isTrimmed && !stored.contains(run.end())) {
+            for (ReferenceModel.BroadcastRun each : acknowledged) {
+                Run run = surviving.getOrDefault(each.run().end(), each.run());
+                if (!stored.contains(run.end()) && !mayLack(host, run)) {
                     return host + " lacks the acknowledged records " + run + " after " + run.previous();
                 }
             }
         }
         return "";
+    }
+
+    /// Nodes can skip records while only a removed member has them, even if that member returns later.
+    private boolean mayLack(SimulatedHost host, Run run) {
+        ReferenceModel.BroadcastRun known = model.run(run.end());
+        if (canTrim(host) && model.wasTrimmed(run)) {
+            return true;
+        }
+        if (!surviving.containsKey(run.end())) {
+            return simulation.exemptions().allow(Exemption.DESTROYED_RECORD);
+        }
+        if (model.wasSkipped(known)) {
+            return simulation.exemptions().allow(Exemption.SKIPPED_RECORD);
+        }
+        return (model.isInUndetectedBranch(known) || canTrim(host) && isHidden(host, run))
+                && simulation.exemptions().allow(Exemption.UNDETECTED_FORK);
     }
 
     /// Whether the host has trimmed or skipped the part of the log to which this run belongs. If two copies of a

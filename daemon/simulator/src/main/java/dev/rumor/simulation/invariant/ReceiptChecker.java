@@ -12,6 +12,8 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
+import dev.rumor.simulation.Exemptions;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -22,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Checks what nodes tell their clients about the members that have stored a record: confirmations and status
@@ -55,6 +58,11 @@ public final class ReceiptChecker implements SimulationObserver {
 
     private final Map<Long, Wait> waits = new HashMap<>();
     private final Map<Long, RecordId> records = new HashMap<>();
+    private final Exemptions exemptions;
+
+    public ReceiptChecker(Exemptions exemptions) {
+        this.exemptions = exemptions;
+    }
 
     @Override
     public void recordsEncoded(SimulatedHost host, Run run) {
@@ -124,13 +132,13 @@ public final class ReceiptChecker implements SimulationObserver {
     private void confirmed(SimulatedHost host, long request) {
         Wait wait = waits.remove(request);
         RecordId id = records.remove(request);
-        if (wait == null || id == null || host.runsRelease02()) {
+        if (wait == null || id == null) {
             return;
         }
         // The other members may count with an older or a newer member list, so only the members of both are certain.
         List<Member> members = wait.members.stream()
                 .map(MemberStatus::member)
-                .filter(member -> !removed.contains(member.origin()) && !isExcused(host, member))
+                .filter(member -> !isExcused(host, member))
                 .toList();
         Set<Origin> active = new HashSet<>();
         host.status().members().stream()
@@ -138,11 +146,13 @@ public final class ReceiptChecker implements SimulationObserver {
                 .forEach(each -> active.add(each.member().origin()));
         // A host that has just rejoined is listed with two origins, so a wait for all is checked for each of them
         // below.
-        int needed = wait.quorum.size((int) members.stream()
-                .filter(member -> member.isActive() && active.contains(member.origin()))
+        IntSupplier needed = () -> wait.quorum.size((int) members.stream()
+                .filter(member -> member.isActive() && active.contains(member.origin()) && !isRemoved(member))
                 .count());
         Violation.unless(
-                wait.quorum.equals(Quorum.ALL) || holders(id).size() >= needed,
+                wait.quorum.equals(Quorum.ALL)
+                        || exemptions.accept(() -> holders(id).size() >= needed.getAsInt())
+                        || isOld(host),
                 "%s confirms %s for the quorum %s, but only %d members have stored the record",
                 host,
                 id,
@@ -151,7 +161,7 @@ public final class ReceiptChecker implements SimulationObserver {
         if (wait.quorum.equals(Quorum.ALL)) {
             for (Member member : members) {
                 Violation.unless(
-                        hasStored(member, id),
+                        exemptions.accept(() -> hasStored(member, id) || isRemoved(member)) || isOld(host),
                         "%s confirms %s for all members, but the %s member %s has not stored the record",
                         host,
                         id,
@@ -159,6 +169,20 @@ public final class ReceiptChecker implements SimulationObserver {
                         member.origin());
             }
         }
+    }
+
+    private boolean isRemoved(Member member) {
+        return removed.contains(member.origin()) && exemptions.allow(Exemption.QUORUM_WITHOUT_REMOVED_MEMBER);
+    }
+
+    private boolean isOld(SimulatedHost host) {
+        return exemptions.excuse(Exemption.OLDER_RELEASE, host.runsRelease02());
+    }
+
+    private boolean mayAnswerWrongly(SimulatedHost host, RecordId id) {
+        return isOld(host)
+                || exemptions.excuse(
+                        Exemption.AMBIGUOUS_STATUS, id.number > forks.getOrDefault(id.origin, Long.MAX_VALUE));
     }
 
     /// Nobody waits for a joining member that is absent or too small.
@@ -173,14 +197,11 @@ public final class ReceiptChecker implements SimulationObserver {
     /// @param isOwnAnswer whether the node has answered with its own member list
     private void answered(SimulatedHost host, long request, Message.StatusAnswer answer, boolean isOwnAnswer) {
         RecordId id = records.remove(request);
-        if (id == null
-                || !answer.isKnown()
-                || host.runsRelease02()
-                || id.number > forks.getOrDefault(id.origin, Long.MAX_VALUE)) {
+        if (id == null || !answer.isKnown()) {
             return;
         }
         Violation.unless(
-                holders(id).size() >= answer.stored(),
+                holders(id).size() >= answer.stored() || mayAnswerWrongly(host, id),
                 "%s answers that %d members have stored %s, but only %d have",
                 host,
                 answer.stored(),
@@ -191,7 +212,10 @@ public final class ReceiptChecker implements SimulationObserver {
             for (MemberStatus each : status.members()) {
                 Member member = each.member();
                 Violation.unless(
-                        !member.isActive() || answer.missing().contains(member.name()) || hasStored(member, id),
+                        !member.isActive()
+                                || answer.missing().contains(member.name())
+                                || hasStored(member, id)
+                                || mayAnswerWrongly(host, id),
                         "%s answers that %s does not lack %s, which it has never stored",
                         host,
                         member.origin(),

@@ -10,11 +10,13 @@ import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Everything that the nodes of a simulation have published: their records, and their entries of the member
@@ -58,10 +60,10 @@ final class ReferenceModel {
 
     /// @param canReuseNumbers whether several processes can write under this origin, because its directory was
     ///     copied
-    void addBroadcast(Run run, long time, boolean canReuseNumbers) {
+    void addBroadcast(Run run, long time, BooleanSupplier canReuseNumbers) {
         long last = lastDurable.getOrDefault(run.origin(), 0L);
         Violation.unless(
-                canReuseNumbers || last < run.first(),
+                last < run.first() || canReuseNumbers.getAsBoolean(),
                 "%s reuses record numbers: this origin already has records up to %d",
                 run,
                 last);
@@ -201,14 +203,17 @@ final class ReferenceModel {
         return undetectedBranches.get(run.index);
     }
 
-    /// Whether every member must store this run: a client got an acknowledgement, and no node has skipped the
-    /// run because it was lost.
-    boolean isRequired(Run run) {
-        BroadcastRun known = runs.get(run.end());
-        return known != null
-                && acknowledged.get(known.index)
-                && !skipped.get(known.index)
-                && !isInUndetectedBranch(known);
+    /// The runs for which a client has got an acknowledgement, the oldest first.
+    List<BroadcastRun> acknowledgedRuns() {
+        return runs.values().stream()
+                .filter(run -> acknowledged.get(run.index))
+                .sorted(Comparator.comparingInt(BroadcastRun::index))
+                .toList();
+    }
+
+    /// Whether any node has skipped this run.
+    boolean wasSkipped(BroadcastRun run) {
+        return skipped.get(run.index);
     }
 
     /// A node has trimmed all records of a log up to this position.

@@ -2,6 +2,7 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -161,10 +162,10 @@ final class HistoryCheck implements SimulationObserver {
                     && key.all().stream().anyMatch(each -> each.omits(replaced.version.timestamp()));
             Violation.unless(
                     replaced == null
-                            || isCurrent
                             || isRepeat
                             || replaced.version.timestamp() <= previous
-                            || key.gapBefore(k) > 0,
+                            || key.gapBefore(k) > 0
+                            || simulation.exemptions().excuse(Exemption.FORGOTTEN_BEFORE_LATE_WRITE, isCurrent),
                     "the history of %s lacks the replaced write %s, and states no gap: %s",
                     host,
                     replaced,

@@ -6,13 +6,16 @@ import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.map.StoredMap;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -62,6 +65,11 @@ final class Holders implements SimulationObserver {
         return simulation.hosts().stream().allMatch(host -> holds(host, write));
     }
 
+    /// Whether the checks may ignore this write.
+    boolean isDestroyed(KeyWrite write) {
+        return !survives(write) && simulation.exemptions().allow(Exemption.DESTROYED_WRITE);
+    }
+
     boolean survives(KeyWrite write) {
         return simulation.hosts().stream().anyMatch(host -> holds(host, write));
     }
@@ -98,6 +106,13 @@ final class Holders implements SimulationObserver {
                 || host.starts() == 1 && simulation.hosts().contains(host);
         if (!isOriginal && host.disk().origin() != null) {
             copiedOrigins.add(host.disk().origin());
+        }
+        if (!isOriginal) {
+            mapSaved(
+                    host,
+                    new StoredMap(host.disk().keyStore())
+                            .load(_ -> Limits.UNLIMITED)
+                            .map());
         }
         BitSet inLog = content(host).inLog;
         for (Origin origin : host.disk().origins()) {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -24,6 +25,9 @@ final class Lifetimes implements SimulationObserver {
     /// The number of writes in the history when each host last left the cluster.
     private final Map<SimulatedHost, Integer> writesBeforeLeaving = new HashMap<>();
 
+    /// The same for its last new origin with release 0.2.
+    private final Map<SimulatedHost, Integer> writesBeforeOldRejoin = new HashMap<>();
+
     /// The latest time that any clock has shown.
     private long latestMillis;
 
@@ -38,7 +42,9 @@ final class Lifetimes implements SimulationObserver {
     boolean canEnd(KeyWrite write) {
         return write.isDeletion()
                 || write.change.lifetime().expiresMillis() <= latestMillis()
-                || write.change.lifetime().isWhileUp() && (hasLeft(write) || !holders.holds(write.host, write));
+                        && (write.change.lifetime().expiresMillis() <= simulation.wallMillis()
+                                || simulation.exemptions().allow(Exemption.WRONG_CLOCK))
+                || write.change.lifetime().isWhileUp() && (hasLeft(write) || isLostByWriter(write));
     }
 
     /// Whether the write can leave its key without a value until its writer returns.
@@ -49,14 +55,21 @@ final class Lifetimes implements SimulationObserver {
     /// Whether a wrong clock has passed the expiry of this value. The nodes that have believed this clock have
     /// deleted the value, and the others keep it until the correct time.
     boolean mayHaveExpiredEarly(Lifetime lifetime) {
-        return lifetime.expiresMillis() > simulation.wallMillis() && lifetime.expiresMillis() <= latestMillis;
+        return lifetime.expiresMillis() > simulation.wallMillis()
+                && lifetime.expiresMillis() <= latestMillis
+                && simulation.exemptions().allow(Exemption.WRONG_CLOCK);
     }
 
-    /// Whether the writer of this value has left the cluster, or has lost its disk. A clone can also repeat a
-    /// value, and never returns.
     private boolean hasLeft(KeyWrite write) {
         return write.index < writesBeforeLeaving.getOrDefault(write.host, 0)
-                || simulation.host(write.host.number()).disk() != write.disk;
+                || write.index < writesBeforeOldRejoin.getOrDefault(write.host, 0)
+                        && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
+    }
+
+    /// A clone can also repeat a value, and never returns.
+    private boolean isLostByWriter(KeyWrite write) {
+        return (simulation.host(write.host.number()).disk() != write.disk || !holders.holds(write.host, write))
+                && simulation.exemptions().allow(Exemption.WHILE_UP_NOT_RESTORED);
     }
 
     private long latestMillis() {
@@ -94,7 +107,8 @@ final class Lifetimes implements SimulationObserver {
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
             if (endsValues(host, effect)) {
-                writesBeforeLeaving.put(host, history.all().size());
+                (effect instanceof Effect.OpenOrigin ? writesBeforeOldRejoin : writesBeforeLeaving)
+                        .put(host, history.all().size());
             }
         }
     }

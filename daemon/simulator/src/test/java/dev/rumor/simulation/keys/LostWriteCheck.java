@@ -1,9 +1,11 @@
 package dev.rumor.simulation.keys;
 
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.entry.KeyEntry;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Checks the final map against the history: no acknowledged write is lost without a report, and no deleted key
 /// returns. A write is exempt only if faults have destroyed it on every disk that had it.
@@ -30,14 +32,12 @@ final class LostWriteCheck {
             KeyEntry entry = simulation.host(0).replica().map().get(key);
             KeyWrite current = entry == null ? null : history.find(entry);
             for (KeyWrite write : history.of(key)) {
-                if (needsExplanation(write, current)) {
-                    if (current == null) {
-                        checkAbsent(write);
-                    } else {
-                        checkReplaced(write, current);
-                    }
-                    checkReported(write);
+                if (current == null) {
+                    checkAbsent(write);
+                } else {
+                    checkReplaced(write, current);
                 }
+                checkReported(write, current);
             }
         }
     }
@@ -51,9 +51,13 @@ final class LostWriteCheck {
 
     private boolean needsExplanation(KeyWrite write, KeyWrite current) {
         return write.isAcknowledged
-                && holders.survives(write)
+                && !holders.isDestroyed(write)
                 && (current == null || current.original != write)
                 && !isUndecidable(write);
+    }
+
+    private boolean isExplained(KeyWrite write, KeyWrite current, BooleanSupplier rule) {
+        return simulation.exemptions().accept(() -> !needsExplanation(write, current) || rule.getAsBoolean());
     }
 
     private boolean mayReplace(KeyWrite current, KeyWrite write) {
@@ -64,7 +68,8 @@ final class LostWriteCheck {
     /// a newer tombstone, it has the same state whether it has missed the write or has applied its deletion.
     private boolean isUndecidable(KeyWrite write) {
         return strangers.isForgottenBefore(write, write)
-                && (hasMoved(write) || history.bypassing(write).findAny().isPresent());
+                && (hasMoved(write) || history.bypassing(write).findAny().isPresent())
+                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_FORK);
     }
 
     /// A node that had trimmed the record knows it only under its former id.
@@ -76,12 +81,12 @@ final class LostWriteCheck {
     /// A node repeats a deletion whose record is lost. Such a deletion can win a conflict, which the nodes then report.
     /// If a fork has lost a write, the value that its client has replaced does not return.
     private void checkAbsent(KeyWrite write) {
-        boolean isEnded = history.of(write.key()).stream()
+        BooleanSupplier isEnded = () -> history.of(write.key()).stream()
                 .anyMatch(other -> !write.isNewerThan(other)
                         && (lifetimes.canEnd(other) || isUndecidable(other) && replacesKnowingly(other, write))
                         && (other.original != null || write.isReported));
         Violation.unless(
-                isEnded,
+                isExplained(write, null, isEnded),
                 write.change.lifetime().isWhileUp()
                         ? "the value %s has not returned with its writer; the writes are %s"
                         : "the write %s was lost: its key is absent; the writes are %s",
@@ -91,7 +96,7 @@ final class LostWriteCheck {
 
     private void checkReplaced(KeyWrite write, KeyWrite current) {
         Violation.unless(
-                mayReplace(current, write),
+                isExplained(write, current, () -> mayReplace(current, write)),
                 write.isDeletion()
                         ? "a deleted key has returned: %s was followed by %s"
                         : "the write %s was lost: its key has the older value %s",
@@ -106,7 +111,9 @@ final class LostWriteCheck {
         return write.isDeletion()
                 && write.follows(current.original)
                 && !(current.change.lifetime().isWhileUp()
-                        && (hasLostConflict(write) || strangers.isForgottenBefore(write, current)));
+                        && (hasLostConflict(write) && simulation.exemptions().allow(Exemption.WHILE_UP_WINS_CONFLICT)
+                                || strangers.isForgottenBefore(write, current)
+                                        && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_WHILE_UP)));
     }
 
     private boolean hasLostConflict(KeyWrite write) {
@@ -124,11 +131,12 @@ final class LostWriteCheck {
                         isUndecidable(current) || strangers.hasWritten(current) && !other.follows(current.original));
     }
 
-    private void checkReported(KeyWrite write) {
+    private void checkReported(KeyWrite write, KeyWrite current) {
+        BooleanSupplier isKnown = () -> write.isReported
+                || lifetimes.canBeAbsent(write)
+                || history.of(write.key()).stream().anyMatch(other -> replacesKnowingly(other, write));
         Violation.unless(
-                write.isReported
-                        || lifetimes.canBeAbsent(write)
-                        || history.of(write.key()).stream().anyMatch(other -> replacesKnowingly(other, write)),
+                isExplained(write, current, isKnown),
                 "the write %s was lost in a conflict that no node has reported; the writes are %s",
                 write,
                 lastWrites(write));

@@ -51,6 +51,7 @@ final class MapConvergence {
             simulation.run(INTERVAL);
             elapsed = elapsed.plus(INTERVAL);
         }
+        simulation.exemptions().accept(() -> findProblem().isEmpty());
     }
 
     /// Returns the first difference from converged maps, or an empty string.

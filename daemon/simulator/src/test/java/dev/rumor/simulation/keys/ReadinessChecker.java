@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -33,6 +34,7 @@ final class ReadinessChecker implements SimulationObserver {
         private boolean isFounder;
         private boolean wasReady;
         private boolean isDamaged;
+        private boolean wasUnsaved;
 
         /// Since when the process has been without connections and without work for its disk.
         private long idleSince;
@@ -55,8 +57,7 @@ final class ReadinessChecker implements SimulationObserver {
         return directories.computeIfAbsent(host.disk(), disk -> {
             Directory directory = new Directory();
             directory.needsNoMember = knowsOthers(host);
-            // A copy of a disk lacks the saved map.
-            directory.isDamaged = !disk.origins().isEmpty();
+
             return directory;
         });
     }
@@ -115,31 +116,36 @@ final class ReadinessChecker implements SimulationObserver {
 
     private void check(SimulatedHost host, Directory directory) {
         boolean isWriting = host.disk().pendingWrites() > 0;
-        if (host.replica().phase().isTooSmall() || hasStatedTooSmall(host)) {
+        if (host.replica().phase().isTooSmall() || hasStated(host, Details.TOO_SMALL)) {
             directory.wasReady = false;
+        } else if (hasStated(host, Details.UNSAVED)) {
+            directory.wasUnsaved = true;
         } else if (host.replica().isReady()) {
             directory.wasReady |= !isWriting;
+            directory.wasUnsaved &= isWriting;
         } else if (isWriting
                 || host.isPaused()
                 || host.isReadingKeys()
                 || host.isCommittingKeys()
                 || hasConnections(host)) {
             directory.idleSince = simulation.now();
-        } else if (directory.wasReady && !directory.isDamaged && host.origin() != null) {
+        } else if (directory.wasReady && host.origin() != null) {
             Violation.unless(
-                    simulation.now() - directory.idleSince < ALONE_NANOS,
+                    simulation.now() - directory.idleSince < ALONE_NANOS
+                            || simulation
+                                    .exemptions()
+                                    .excuse(Exemption.NOT_READY_ALONE, directory.isDamaged || directory.wasUnsaved),
                     "%s was synchronised once, but is not ready while it is alone; its phase is %s",
                     host,
                     host.replica().phase());
         }
     }
 
-    private static boolean hasStatedTooSmall(SimulatedHost host) {
+    private static boolean hasStated(SimulatedHost host, String detail) {
         return host.disk().entries().stream()
                 .anyMatch(entry -> entry instanceof Member member
                         && member.origin().equals(host.disk().origin())
-                        && (member.details().has(Details.TOO_SMALL)
-                                || member.details().has(Details.UNSAVED)));
+                        && member.details().has(detail));
     }
 
     private static boolean knowsOthers(SimulatedHost host) {

@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A node never shows a value again that it has let expire. It shows a hidden value again only after news of its
 /// writer. Both also hold after a restart. Unless the own clock of the node shows that the value has expired, this
@@ -38,6 +40,9 @@ final class ReappearanceChecker implements SimulationObserver {
 
     /// The values that have disappeared from the map of each disk.
     private final Map<SimulatedDisk, Set<KeyWrite>> disappeared = new HashMap<>();
+
+    /// Those of them that may return, with the reason.
+    private final Map<SimulatedDisk, Map<KeyWrite, Exemption>> excused = new HashMap<>();
 
     /// The values whose disappearance only the next commits of a process make durable.
     private static final class Unsaved {
@@ -58,6 +63,10 @@ final class ReappearanceChecker implements SimulationObserver {
 
     private Set<KeyWrite> disappeared(SimulatedHost host) {
         return disappeared.computeIfAbsent(host.disk(), _ -> new HashSet<>());
+    }
+
+    private Map<KeyWrite, Exemption> excused(SimulatedDisk disk) {
+        return excused.computeIfAbsent(disk, _ -> new HashMap<>());
     }
 
     private Unsaved unsaved(SimulatedHost host) {
@@ -84,15 +93,17 @@ final class ReappearanceChecker implements SimulationObserver {
     public void processEnded(SimulatedHost host, String reason) {
         Unsaved writes = unsaved(host);
         if (writes.isCommitOpen || writes.isQueued) {
-            disappeared(host).removeAll(writes.committing);
-            disappeared(host).removeAll(writes.later);
+            Stream.concat(writes.committing.stream(), writes.later.stream())
+                    .forEach(write -> excused(host.disk()).put(write, Exemption.UNSAVED_DISAPPEARANCE));
         }
         unsaved.remove(host);
     }
 
     /// A clock that was set back shows a time before the expiry again.
     void clockSetBack() {
-        disappeared.values().forEach(writes -> writes.removeIf(write -> !isWhileUp(write)));
+        disappeared.forEach((disk, writes) -> writes.stream()
+                .filter(write -> !isWhileUp(write))
+                .forEach(write -> excused(disk).put(write, Exemption.WRONG_CLOCK)));
     }
 
     private static boolean isWhileUp(KeyWrite write) {
@@ -114,7 +125,12 @@ final class ReappearanceChecker implements SimulationObserver {
                 } else if (before.version().equals(after.version())
                         && (isHiddenWithoutNews(host, after) || hasExpired)) {
                     KeyWrite write = history.find(before);
-                    disappeared(host).add(write);
+                    boolean isNew = disappeared(host).add(write);
+if (host.runsRelease02() && !hasExpired) { // it does not save which values it has hidden
+if (isNew) { excused(host.disk()).put(write, Exemption.OLDER_RELEASE); }
+continue;
+}
+excused(host.disk()).remove(write);
                     if (host.wallMillis() < after.lifetime().expiresMillis() || !hasExpired) {
                         unsaved(host).later.add(write);
                         unsaved(host).isQueued |= host.isCommittingKeys();
@@ -129,7 +145,6 @@ final class ReappearanceChecker implements SimulationObserver {
                 reportedAt.get(new Reported(host, entry.version().id().origin().name()));
         return entry.isHidden()
                 && entry.lifetime().isWhileUp()
-                && !host.runsRelease02()
                 && (reported == null || simulation.now() - reported > REPORT_NANOS);
     }
 
@@ -141,15 +156,26 @@ final class ReappearanceChecker implements SimulationObserver {
     }
 
     private void check(SimulatedHost host, KeyEntry entry) {
-        if (entry != null && history.collects(entry.key()) && !host.runsRelease02()) {
+        if (entry != null && history.collects(entry.key())) {
             KeyWrite write = history.find(entry);
             Violation.unless(
-                    !disappeared(host).remove(write) || isAliveByClockOfOtherHost(host, write),
+                    !disappeared(host).contains(write) || mayReturn(host, write),
                     "%s shows the %s value %s again",
                     host,
                     isWhileUp(write) ? "hidden" : "expired",
                     write);
         }
+    }
+
+    private boolean mayReturn(SimulatedHost host, KeyWrite write) {
+        if (simulation.exemptions().excuse(Exemption.OLDER_RELEASE, host.runsRelease02())) {
+            return true;
+        }
+        disappeared(host).remove(write);
+        Exemption reason = excused(host.disk()).remove(write);
+        return reason != null
+                ? simulation.exemptions().excuse(reason, true)
+                : simulation.exemptions().excuse(Exemption.WRONG_CLOCK, isAliveByClockOfOtherHost(host, write));
     }
 
     /// Lifetimes follow the median of the clocks, which goes back when a node meets members with slow clocks.

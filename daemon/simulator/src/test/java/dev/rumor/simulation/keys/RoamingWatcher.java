@@ -3,6 +3,7 @@ package dev.rumor.simulation.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -177,7 +178,10 @@ final class RoamingWatcher implements SimulationObserver {
                 differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);
             }
             // The copy continues with higher numbers, so the cursor seems to be part of its log.
-            differences.keySet().removeIf(holders::hasLostBranch);
+            differences
+                    .keySet()
+                    .removeIf(key ->
+                            simulation.exemptions().excuse(Exemption.WATCHER_AFTER_FORK, holders.hasLostBranch(key)));
             Violation.unless(differences.isEmpty(), "a watcher has %s; it %s", differences, lastResume);
         }
         return isLive;

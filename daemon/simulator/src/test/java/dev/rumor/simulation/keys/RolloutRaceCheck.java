@@ -134,7 +134,7 @@ final class RolloutRaceCheck {
         return phases.containsKey(id)
                 ? phases.get(id) == Phase.COMPLETED
                 : hasFinalWrite(id)
-                        && history.of(SystemKeys.of("rollout/" + id)).stream().noneMatch(holders::survives);
+                        && history.of(SystemKeys.of("rollout/" + id)).stream().allMatch(holders::isDestroyed);
     }
 
     /// A plain write that was made before the final write has raced with it, and must end the whole rollout.
@@ -152,6 +152,6 @@ final class RolloutRaceCheck {
     }
 
     private boolean counts(KeyWrite write) {
-        return write.isAcknowledged && holders.survives(write);
+        return write.isAcknowledged && !holders.isDestroyed(write);
     }
 }

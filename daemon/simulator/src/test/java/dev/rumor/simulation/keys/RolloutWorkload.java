@@ -312,6 +312,7 @@ public final class RolloutWorkload {
         player.play(Section.REPAIRED, this::endRollouts);
         settle();
         endRollouts(); // a script can leave some of them paused
+        simulation.exemptions().accept(() -> races.findProblem(Program.KEYS).isEmpty());
         phases().forEach((id, phase) -> {
             count(phase.name().toLowerCase(Locale.ROOT));
             if (phase != Phase.COMPLETED && races.hasFinalWrite(id)) {

@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -67,9 +68,10 @@ final class Strangers implements SimulationObserver {
     boolean hasWritten(KeyWrite write) {
         simulation.hosts().forEach(this::noteRemovedTombstones);
         return forgettings.stream()
-                .anyMatch(each -> write.version.timestamp() <= each.timestamp
-                        && !each.members.contains(write.version.id().origin())
-                        && !each.arrived.get(write.index));
+                        .anyMatch(each -> write.version.timestamp() <= each.timestamp
+                                && !each.members.contains(write.version.id().origin())
+                                && !each.arrived.get(write.index))
+                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_LATE_WRITE);
     }
 
     boolean precedesRemovedTombstone(KeyWrite write) {

@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -42,6 +43,11 @@ final class WaitAllChecker implements SimulationObserver {
     /// For each disk, the newest confirmed write of each key.
     private final Map<SimulatedDisk, Map<String, KeyWrite>> promised = new HashMap<>();
 
+    private record Doubt(KeyWrite write, Exemption reason) {}
+
+    /// For each disk and key, the last confirmed write that it may lack.
+    private final Map<SimulatedDisk, Map<String, Doubt>> doubts = new HashMap<>();
+
     private final Set<SimulatedDisk> knownDisks = new HashSet<>();
 
     WaitAllChecker(
@@ -77,7 +83,7 @@ final class WaitAllChecker implements SimulationObserver {
             requests.add(request.request());
         }
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Confirm(long request) && requests.remove(request) && !host.runsRelease02()) {
+            if (effect instanceof Effect.Confirm(long request) && requests.remove(request)) {
                 history.ofRequest(request).forEach(this::confirmed);
             }
         }
@@ -91,16 +97,24 @@ final class WaitAllChecker implements SimulationObserver {
                     .anyMatch(each -> each.member().isActive()
                             && each.member().origin().equals(host.disk().origin()));
             boolean isCopy = copiedNames.contains(host.name()) || !knownDisks.contains(host.disk());
-            if (isActive
-                    && host != write.host
-                    && !host.runsRelease02()
-                    && !isCopy
-                    && !storedByRelease02.contains(new Receipt(host.disk(), write))
-                    && !holders.isDamaged(host, write)) {
-                promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
-                check(host, write.key());
+            if (!isActive || host == write.host) {
+                continue;
             }
+            if (write.host.runsRelease02()
+                    || host.runsRelease02()
+                    || storedByRelease02.contains(new Receipt(host.disk(), write))) {
+                doubts(host).put(write.key(), new Doubt(write, Exemption.OLDER_RELEASE));
+            } else if (isCopy || holders.isDamaged(host, write)) {
+                doubts(host).put(write.key(), new Doubt(write, Exemption.CONFIRMED_VALUE_LOST));
+            } else {
+                promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
+            }
+            check(host, write.key());
         }
+    }
+
+    private Map<String, Doubt> doubts(SimulatedHost host) {
+        return doubts.computeIfAbsent(host.disk(), _ -> new TreeMap<>());
     }
 
     private Map<String, KeyWrite> promised(SimulatedHost host) {
@@ -109,12 +123,17 @@ final class WaitAllChecker implements SimulationObserver {
 
     @Override
     public void diskCorrupted(SimulatedHost host, Run run) {
-        promised(host).values().removeIf(write -> holders.isDamaged(host, write));
+        for (KeyWrite write : List.copyOf(promised(host).values())) {
+            if (holders.isDamaged(host, write)) {
+                promised(host).remove(write.key());
+                doubts(host).put(write.key(), new Doubt(write, Exemption.CONFIRMED_VALUE_LOST));
+            }
+        }
     }
 
     @Override
     public void readinessChanged(SimulatedHost host, boolean isReady) {
-        promised(host).keySet().forEach(key -> check(host, key));
+        history.keys().forEach(key -> check(host, key));
     }
 
     @Override
@@ -130,7 +149,8 @@ final class WaitAllChecker implements SimulationObserver {
     /// stranger, or one that another copy of its directory has bypassed.
     private boolean hasOutlivedTombstone(SimulatedHost host, KeyWrite current, KeyWrite write) {
         boolean isBypassed = strangers.isForgottenBefore(current, current)
-                && history.bypassing(current).findAny().isPresent();
+                && history.bypassing(current).findAny().isPresent()
+                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_FORK);
         return (strangers.hasWritten(current) || isBypassed)
                 && history.of(write.key()).stream()
                         .anyMatch(other -> !write.isNewerThan(other)
@@ -139,17 +159,25 @@ final class WaitAllChecker implements SimulationObserver {
                                         <= host.replica().map().removedTimestamp());
     }
 
+    private boolean isCurrent(SimulatedHost host, KeyEntry entry, KeyWrite write) {
+        return entry != null && entry.value() != null
+                ? !write.isNewerThan(history.find(entry)) || hasOutlivedTombstone(host, history.find(entry), write)
+                : history.of(write.key()).stream()
+                        .anyMatch(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other));
+    }
+
     private void check(SimulatedHost host, String key) {
         KeyWrite write = promised(host).get(key);
-        if (write == null || !host.isUp() || !host.replica().isReady()) {
+        Doubt doubt = doubts(host).get(key);
+        if (write == null && doubt == null || !host.isUp() || !host.replica().isReady()) {
             return;
         }
         KeyEntry entry = host.replica().map().find(key);
-        boolean isCurrent = entry != null && entry.value() != null
-                ? !write.isNewerThan(history.find(entry)) || hasOutlivedTombstone(host, history.find(entry), write)
-                : history.of(key).stream().anyMatch(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other));
+        if (doubt != null) {
+            simulation.exemptions().excuse(doubt.reason, !isCurrent(host, entry, doubt.write));
+        }
         Violation.unless(
-                isCurrent,
+                write == null || simulation.exemptions().accept(() -> isCurrent(host, entry, write)),
                 "%s was confirmed for all members, but %s is ready and has %s",
                 write,
                 host,

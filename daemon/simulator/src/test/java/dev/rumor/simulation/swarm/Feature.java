@@ -36,6 +36,8 @@ enum Feature {
     JOINING,
     /// The members verify each other.
     SECURITY,
+    /// Most clusters lack security, copied disks, trimming or keys. Without this feature, all have the four together.
+    ORIGINALS,
     /// Clients only broadcast records. Without this feature, all clusters with connections have keys.
     KEYLESS,
     /// All hosts run the same release. Without this feature, all clusters with connections are upgraded from 0.2

@@ -72,7 +72,11 @@ final class OutagePhase {
             await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
             action.option("routes")
                     .map(Values::host)
-                    .ifPresent(writer -> RouteCheck.run(simulation, simulation.host(writer), network.isComplete()));
+                    .ifPresent(writer -> RouteCheck.run(
+                            simulation,
+                            simulation.host(writer),
+                            network.isComplete(),
+                            player.script().has(Verb.CORRUPT)));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.RecordEncoder;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -160,7 +161,13 @@ final class RoamingReader implements SimulationObserver {
         long last = lastRead(origin);
         long gapEnd = host.disk().gapEnd(origin, last);
         if (gapEnd > last) {
-            Violation.unless(canMissRecords, "a reader at %s misses %s from %d to %d", host, origin, last, gapEnd);
+            Violation.unless(
+                    simulation.exemptions().excuse(Exemption.READER_GAP, canMissRecords),
+                    "a reader at %s misses %s from %d to %d",
+                    host,
+                    origin,
+                    last,
+                    gapEnd);
             cursor.put(origin, gapEnd);
             return true;
         }
@@ -175,7 +182,10 @@ final class RoamingReader implements SimulationObserver {
                 : next.end().number();
         for (long number = from; number <= upTo; number++) {
             int record = (int) (RecordEncoder.firstNumber(next) + number - next.first());
-            Violation.unless(canRepeatRecords || !read.get(record), "a reader reads %s twice", origin.recordId(number));
+            Violation.unless(
+                    !read.get(record) || simulation.exemptions().excuse(Exemption.REPEATED_RECORD, canRepeatRecords),
+                    "a reader reads %s twice",
+                    origin.recordId(number));
             read.set(record);
         }
         cursor.put(origin, upTo);

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -39,7 +40,8 @@ final class RouteCheck implements SimulationObserver {
     }
 
     /// @param isComplete whether all running hosts can connect to each other
-    static void run(Simulation simulation, SimulatedHost writer, boolean isComplete) {
+    /// @param hasDamage damage that a node has not noticed yet delays its receipts until it has the records again
+    static void run(Simulation simulation, SimulatedHost writer, boolean isComplete, boolean hasDamage) {
         // A full log refuses records, and without pushes there are no routes.
         if (writer.origin() != null
                 && writer.settings().gossip().isPushEnabled()
@@ -48,11 +50,11 @@ final class RouteCheck implements SimulationObserver {
             simulation.hosts().forEach(host -> host.setReadDelay(Delay.uniform(Duration.ZERO, MAX_READ)));
             RouteCheck check = new RouteCheck(simulation, writer);
             simulation.observe(check);
-            check.run(isComplete);
+            check.run(isComplete, hasDamage);
         }
     }
 
-    private void run(boolean isComplete) {
+    private void run(boolean isComplete, boolean hasDamage) {
         List<Status.MemberStatus> reached = writer.status().members().stream()
                 .filter(each -> each.isReached() || each.reachability() == Status.Reachability.SELF)
                 .toList();
@@ -66,20 +68,29 @@ final class RouteCheck implements SimulationObserver {
                     reached.stream().anyMatch(each -> each.member().origin().equals(host.origin()));
             int copies = Collections.frequency(receivers, host);
             Violation.unless(
-                    !isReached || copies == (host == writer ? 0 : 1),
+                    !isReached || copies == (host == writer ? 0 : 1) || isExcused(hasDamage),
                     "routes: %s has received %d copies of the record of %s",
                     host,
                     copies,
                     writer);
         }
-        Violation.unless(isConfirmed, "routes: %s lacks receipts of the %d members that it reaches", writer, active);
+        Violation.unless(
+                isConfirmed || isExcused(hasDamage),
+                "routes: %s lacks receipts of the %d members that it reaches",
+                writer,
+                active);
         Violation.unless(
                 !isComplete
                         || enteredZones.stream().distinct().count() == enteredZones.size()
-                                && !enteredZones.contains(writer.zone()),
+                                && !enteredZones.contains(writer.zone())
+                        || isExcused(hasDamage),
                 "routes: the record of %s has entered the zones %s",
                 writer,
                 enteredZones);
+    }
+
+    private boolean isExcused(boolean hasDamage) {
+        return simulation.exemptions().excuse(Exemption.ROUTE_AFTER_DAMAGE, hasDamage);
     }
 
     @Override

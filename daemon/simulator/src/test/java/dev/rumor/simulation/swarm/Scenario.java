@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /// The random configuration that belongs to a seed: the cluster, its network and disks, and the faults.
 ///
@@ -50,8 +51,10 @@ record Scenario(
     ///     the same.
     static Scenario of(long seed, Set<Feature> without) {
         SplittableRandom random = new SplittableRandom(seed);
-        boolean usesConnections =
-                random.nextInt(6) > 0 || without.contains(Feature.DATAGRAMS) || without.contains(Feature.UNSTAGED);
+        boolean usesConnections = random.nextInt(6) > 0
+                || without.contains(Feature.DATAGRAMS)
+                || without.contains(Feature.UNSTAGED)
+                || without.contains(Feature.ORIGINALS);
         boolean isLarge = usesConnections && without.contains(Feature.MESH);
         int hosts = 2 + random.nextInt(random.nextInt(4) == 0 ? 9 : 4) + (isLarge ? EXTRA_HOSTS : 0);
         boolean isExisting = random.nextInt(3) > 0 || without.contains(Feature.JOINING);
@@ -71,7 +74,10 @@ record Scenario(
                 canRemoveMembers && (removesAbsentMembers || ephemeralHosts > 0)
                         ? forgetAfter
                         : Setup.LONG_FORGET_AFTER,
-                retention(random, usesConnections && !without.contains(Feature.RETENTION)),
+                retention(
+                        random,
+                        usesConnections && !without.contains(Feature.RETENTION),
+                        without.contains(Feature.ORIGINALS)),
                 network(random),
                 delay(random, random.nextInt(4) == 0 ? 400 : 5),
                 random.nextInt(3) == 0 ? delay(random, random.nextInt(4) == 0 ? 100 : 5) : Delay.NONE,
@@ -101,8 +107,8 @@ record Scenario(
         return isAllowed ? budget : Duration.ZERO;
     }
 
-    private static Settings.Retention retention(SplittableRandom random, boolean isAllowed) {
-        boolean isLimited = random.nextInt(5) == 0;
+    private static Settings.Retention retention(SplittableRandom random, boolean isAllowed, boolean isRequired) {
+        boolean isLimited = random.nextInt(5) == 0 || isRequired;
         long bytes = 50_000L << random.nextInt(5);
         Settings.WhenFull[] choices = Settings.WhenFull.values();
         Settings.Retention limited = new Settings.Retention(
@@ -146,21 +152,34 @@ record Scenario(
                 faults.put(fault, weight);
             }
         }
+        if (without.contains(Feature.ORIGINALS)) {
+            // Only a stopped host gets another disk. The clones of a seed remain.
+            Stream.of(Fault.KILL, Fault.RESTORE_DISK)
+                    .filter(fault -> without.stream().noneMatch(feature -> feature.uses(fault)))
+                    .forEach(fault -> faults.putIfAbsent(fault, 6));
+        }
         return faults;
     }
 
-    /// Whether the members verify each other. They need signed runs as proof that a directory was copied.
-    /// Scenarios that can destroy this proof run without security, because an operator would have to evict the
-    /// member (see docs/threat-model.md).
+    /// Whether the members verify each other.
     boolean hasSecurity() {
-        boolean canLoseRuns = faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT);
-        boolean canLoseProof = canCopyDisks() && canLoseRuns;
-        return usesConnections && seed % 7 == 0 && !canLoseProof && !without.contains(Feature.SECURITY);
+        return usesConnections
+                && (seed % 7 == 0 || without.contains(Feature.ORIGINALS))
+                && !without.contains(Feature.SECURITY);
+    }
+
+    /// Trimming can destroy the signed runs that prove that a directory was copied.
+    boolean combinesSecurityCopiesAndTrimming() {
+        return hasSecurity() && canCopyDisks() && !retention.equals(Settings.Retention.DEFAULT);
     }
 
     /// Whether clients write keys.
     boolean usesKeys() {
-        return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS) || hasUpgrades());
+        return usesConnections
+                && (seed % 2 == 0
+                        || without.contains(Feature.KEYLESS)
+                        || without.contains(Feature.ORIGINALS)
+                        || hasUpgrades());
     }
 
     /// Whether operators run rollouts. In half of these scenarios, other clients write keys too.

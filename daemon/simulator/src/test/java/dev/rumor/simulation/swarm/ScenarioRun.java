@@ -1,5 +1,6 @@
 package dev.rumor.simulation.swarm;
 
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -94,7 +95,7 @@ final class ScenarioRun {
         this.simulation = setup.firstCluster();
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
-        simulation.observe(new ReceiptChecker());
+        simulation.observe(new ReceiptChecker(simulation.exemptions()));
         this.clones = new Clones(simulation);
         this.detectorChecker = has(Verb.DATAGRAMS) ? null : DetectorChecker.of(simulation);
         this.hosts = new HostActions(simulation, player, clones);
@@ -161,7 +162,8 @@ final class ScenarioRun {
             long recordsRead,
             Duration simulatedTime,
             Map<String, Long> rollouts,
-            Map<String, Long> situations) {}
+            Map<String, Long> situations,
+            Map<Exemption, Long> exemptions) {}
 
     /// @throws dev.rumor.simulation.invariant.Violation if an invariant is violated or the cluster does not
     /// converge
@@ -207,7 +209,8 @@ final class ScenarioRun {
                 recordsRead,
                 Duration.ofNanos(simulation.now()),
                 outcomes,
-                situations);
+                situations,
+                simulation.exemptions().counts());
     }
 
     void runServices() {
@@ -229,12 +232,11 @@ final class ScenarioRun {
 
     private void runOutagePhase() {
         simulation.healPartition();
-        // Damage that a node has not noticed yet would delay its receipts until it can fetch the records again.
-        boolean checksRoutes = scenario.hasDetector() && !scenario.faults().containsKey(Fault.CORRUPT_DISK);
+
         OutagePhase phase = new OutagePhase(simulation, player, network, detectorChecker);
         player.play(Section.OUTAGES, () -> {
             if (scenario.hasOutages()) {
-                phase.choose(outageRandom, outages, checksRoutes);
+                phase.choose(outageRandom, outages, scenario.hasDetector());
             }
         });
         if (script().actions().stream().anyMatch(each -> each.section() == Section.OUTAGES)) {

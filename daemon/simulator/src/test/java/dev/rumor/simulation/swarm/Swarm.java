@@ -1,5 +1,6 @@
 package dev.rumor.simulation.swarm;
 
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.invariant.Violation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Runs the scenarios of many seeds on several threads, and collects the results.
 public final class Swarm {
@@ -38,6 +40,9 @@ public final class Swarm {
     private final AtomicLong simulatedNanos = new AtomicLong();
     private final Map<String, Long> rollouts = new ConcurrentSkipListMap<>();
     private final Map<String, Long> situations = new ConcurrentSkipListMap<>();
+    private final AtomicLong withCopies = new AtomicLong();
+    private final Map<Exemption, Long> exemptResults = new ConcurrentSkipListMap<>();
+    private final Map<Exemption, Long> exemptSeeds = new ConcurrentSkipListMap<>();
     private Consumer<Failure> listener = _ -> {};
 
     /// @param endSeed the first seed that is not used
@@ -72,7 +77,9 @@ public final class Swarm {
                 return;
             }
             try {
-                add(new ScenarioRun(Scenario.of(seed, without)).run());
+                Scenario scenario = Scenario.of(seed, without);
+                withCopies.addAndGet(scenario.combinesSecurityCopiesAndTrimming() ? 1 : 0);
+                add(new ScenarioRun(scenario).run());
             } catch (RuntimeException | Error cause) {
                 Failure failure = new Failure(seed, cause);
                 failures.add(failure);
@@ -89,6 +96,10 @@ public final class Swarm {
         simulatedNanos.addAndGet(result.simulatedTime().toNanos());
         result.rollouts().forEach((outcome, count) -> rollouts.merge(outcome, count, Long::sum));
         result.situations().forEach((name, count) -> situations.merge(name, count, Long::sum));
+        result.exemptions().forEach((exemption, count) -> {
+            exemptResults.merge(exemption, count, Long::sum);
+            exemptSeeds.merge(exemption, 1L, Long::sum);
+        });
     }
 
     /// Runs one seed.
@@ -140,6 +151,21 @@ public final class Swarm {
     /// How often the clusters with deployments have checked each situation.
     Map<String, Long> situations() {
         return situations;
+    }
+
+    /// The number of clusters with security, copied disks and trimming.
+    long withCopies() {
+        return withCopies.get();
+    }
+
+    /// For each exemption, the successful seeds that have needed it, and the results that it has excused there.
+    String exemptionTable() {
+        String row = "%-30s %8s %8s%n";
+        return row.formatted("exemption", "seeds", "results")
+                + Arrays.stream(Exemption.values())
+                        .map(each -> row.formatted(
+                                each, exemptSeeds.getOrDefault(each, 0L), exemptResults.getOrDefault(each, 0L)))
+                        .collect(Collectors.joining());
     }
 
     String summary() {

@@ -43,6 +43,7 @@ final class SwarmCommand {
           --replay FILE  Run a scenario file, and print its trace. --seed selects another timing.
           --without LIST Leave out some features: %s.
           --rollouts     Run staged rollouts in every cluster. The same as --without unstaged.
+          --copies       Combine security, copied disks, trimming and keys. The same as --without originals.
           --planted      Add one bug at a time to the protocol, and print a seed that finds it.
                          With TEXT, use only the bugs whose description contains this text.
           --traces DIR   Directory for the traces of failed seeds. Default: daemon/simulator/target/swarm.
@@ -81,6 +82,9 @@ final class SwarmCommand {
         List<String> args = new ArrayList<>(arguments);
         if (args.removeIf("--rollouts"::equals)) {
             without.add(Feature.UNSTAGED);
+        }
+        if (args.removeIf("--copies"::equals)) {
+            without.add(Feature.ORIGINALS);
         }
         for (int k = 0; k < args.size(); k += 2) {
             String name = args.get(k);
@@ -197,6 +201,8 @@ final class SwarmCommand {
         System.out.printf(
                 "%s; first seed %d, %.1f s with %d threads, %,.0f events/s%n",
                 swarm.summary(), first, seconds, jobs, swarm.events() / seconds);
+        System.out.println(swarm.withCopies() + " clusters had security, copied disks and trimming");
+        System.out.print(swarm.exemptionTable());
         failures.stream()
                 .collect(Collectors.groupingBy(
                         each -> Reproduction.kind(each.cause()),

@@ -1,0 +1,63 @@
+package dev.rumor.simulation.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.simulation.Exemption;
+import dev.rumor.simulation.Exemptions;
+import dev.rumor.simulation.script.Script;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ExemptionsTest {
+
+    private final Exemptions exemptions = new Exemptions();
+
+    @Test
+    void theDocumentationListsExactlyTheExemptionsOfTheCode() throws IOException {
+        String section = Files.readString(Path.of("../../docs/testing.md"))
+                .split("### Exemptions")[1]
+                .split("\n#")[0];
+
+        assertThat(section.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
+                .containsExactlyElementsOf(
+                        Stream.of(Exemption.values()).map(Exemption::name).toList());
+    }
+
+    @Test
+    void aResultThatIsCorrectOrFailsAnywayDoesNotCount() {
+        assertThat(exemptions.accept(() -> exemptions.allow(Exemption.WRONG_CLOCK) || true))
+                .isTrue();
+        assertThat(exemptions.accept(() -> exemptions.allow(Exemption.WRONG_CLOCK) && false))
+                .isFalse();
+        assertThat(exemptions.excuse(Exemption.WRONG_CLOCK, false)).isFalse();
+
+        assertThat(exemptions.counts()).isEmpty();
+    }
+
+    @Test
+    void onlyTheNeededExemptionsCount() {
+        exemptions.accept(() -> (exemptions.allow(Exemption.READER_GAP) || exemptions.allow(Exemption.WRONG_CLOCK))
+                && exemptions.allow(Exemption.OLDER_RELEASE));
+
+        assertThat(exemptions.counts()).hasSize(2).containsEntry(Exemption.OLDER_RELEASE, 1L);
+    }
+
+    @Test
+    void aLostDiskCountsOnlyIfItHadTheLastCopy() {
+        String script = "keys\n[faults]\nwait 30s\n%s\nwrite n3 k1=v1\nwait 1s\npower-off n3\nlose-disk n3\nwait 30s";
+
+        assertThat(counts(script.formatted("")))
+                .doesNotContainKeys(Exemption.DESTROYED_WRITE, Exemption.DESTROYED_RECORD);
+        assertThat(counts(script.formatted("partition one n3,n1,n2\nwait 30s")))
+                .containsKeys(Exemption.DESTROYED_WRITE, Exemption.DESTROYED_RECORD);
+    }
+
+    private static Map<Exemption, Long> counts(String script) {
+        return new ScenarioRun(Script.parse(script), _ -> List.of()).run().exemptions();
+    }
+}
