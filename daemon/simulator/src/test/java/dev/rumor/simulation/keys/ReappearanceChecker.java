@@ -126,11 +126,13 @@ final class ReappearanceChecker implements SimulationObserver {
                         && (isHiddenWithoutNews(host, after) || hasExpired)) {
                     KeyWrite write = history.find(before);
                     boolean isNew = disappeared(host).add(write);
-if (host.runsRelease02() && !hasExpired) { // it does not save which values it has hidden
-if (isNew) { excused(host.disk()).put(write, Exemption.OLDER_RELEASE); }
-continue;
-}
-excused(host.disk()).remove(write);
+                    if (host.runsRelease02() && !hasExpired) { // it does not save which values it has hidden
+                        if (isNew) {
+                            excused(host.disk()).put(write, Exemption.OLDER_RELEASE);
+                        }
+                        continue;
+                    }
+                    excused(host.disk()).remove(write);
                     if (host.wallMillis() < after.lifetime().expiresMillis() || !hasExpired) {
                         unsaved(host).later.add(write);
                         unsaved(host).isQueued |= host.isCommittingKeys();

@@ -2,6 +2,8 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
@@ -48,6 +50,7 @@ final class RoamingWatcher implements SimulationObserver {
     private SimulatedHost host;
 
     private boolean isLive;
+    private boolean isSuspended;
     private long connectedAt;
     private String lastResume = "";
 
@@ -95,6 +98,7 @@ final class RoamingWatcher implements SimulationObserver {
     private void connect(SimulatedHost next) {
         host = next != null && next.isUp() ? next : null;
         isLive = false;
+        isSuspended = false;
         connectedAt = simulation.now();
     }
 
@@ -139,7 +143,7 @@ final class RoamingWatcher implements SimulationObserver {
 
     @Override
     public void keysChanged(SimulatedHost changed, List<StateEvent> events) {
-        if (changed != host || !isLive) {
+        if (changed != host || !isLive || updateSuspension()) {
             return;
         }
         position = host.replica().map().snapshot();
@@ -152,6 +156,33 @@ final class RoamingWatcher implements SimulationObserver {
         if (events.stream().anyMatch(StateEvent.Reset.class::isInstance)) {
             reset(position);
         }
+    }
+
+    @Override
+    public void readinessChanged(SimulatedHost changed, boolean isReady) {
+        if (changed == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost at, Event event, List<Effect> effects) {
+        if (at == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    /// A daemon sends nothing to its watchers while it is too small for the keys, and a reset afterwards.
+    ///
+    /// @return whether this replaces the current events
+    private boolean updateSuspension() {
+        boolean wasSuspended = isSuspended;
+        isSuspended = host.replica().phase().isTooSmall();
+        if (wasSuspended && !isSuspended) {
+            position = host.replica().map().snapshot();
+            reset(position);
+        }
+        return wasSuspended || isSuspended;
     }
 
     @Override

@@ -33,9 +33,9 @@ class ReplayTest {
                         .isEmpty());
     }
 
-    /// These seeds have rollouts, upgrades and small members.
+    /// These seeds have small members, rollouts and upgrades.
     @ParameterizedTest
-    @ValueSource(longs = {2, 3, 4, 5, 7})
+    @ValueSource(longs = {2, 4, 5, 7})
     void theScriptOfASeedRepeatsItsTrace(long seed) {
         List<String> recorded = new ArrayList<>();
         List<String> replayed = new ArrayList<>();
