@@ -2,11 +2,17 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Player;
+import dev.rumor.simulation.script.Values;
+import dev.rumor.simulation.script.Verb;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.Snapshot;
@@ -24,6 +30,8 @@ final class RoamingWatcher implements SimulationObserver {
     private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Simulation simulation;
+    private final Player player;
+    private final int number;
     private final Holders holders;
     private final SplittableRandom random;
 
@@ -42,11 +50,15 @@ final class RoamingWatcher implements SimulationObserver {
     private SimulatedHost host;
 
     private boolean isLive;
+    private boolean isSuspended;
     private long connectedAt;
     private String lastResume = "";
 
-    RoamingWatcher(Simulation simulation, Holders holders, SplittableRandom random, int steps) {
+    RoamingWatcher(
+            Simulation simulation, Player player, int number, Holders holders, SplittableRandom random, int steps) {
         this.simulation = simulation;
+        this.player = player;
+        this.number = number;
         this.holders = holders;
         this.random = random;
         this.stepsPerMove = 2 + random.nextInt(30);
@@ -55,10 +67,27 @@ final class RoamingWatcher implements SimulationObserver {
 
     void step() {
         if (--remainingSteps < 0) {
-            connect(null);
+            if (host != null) {
+                choose(null);
+            }
         } else if (random.nextInt(host == null ? 1 + stepsPerMove / 4 : stepsPerMove) == 0) {
-            connect(host != null && random.nextBoolean() ? null : randomHost());
+            choose(host != null && random.nextBoolean() ? null : randomHost());
         }
+    }
+
+    void chooseLastHost() {
+        if (host == null) {
+            choose(randomHost());
+        }
+    }
+
+    private void choose(SimulatedHost next) {
+        player.perform(Verb.WATCH, number, Values.option("at", next));
+    }
+
+    /// @param next null to disconnect
+    void moveTo(SimulatedHost next) {
+        connect(next);
         resumeIfPossible();
     }
 
@@ -69,10 +98,11 @@ final class RoamingWatcher implements SimulationObserver {
     private void connect(SimulatedHost next) {
         host = next != null && next.isUp() ? next : null;
         isLive = false;
+        isSuspended = false;
         connectedAt = simulation.now();
     }
 
-    private void resumeIfPossible() {
+    void resumeIfPossible() {
         if (host == null || isLive || host.isPaused() || !host.replica().isReady()) {
             return;
         }
@@ -113,7 +143,7 @@ final class RoamingWatcher implements SimulationObserver {
 
     @Override
     public void keysChanged(SimulatedHost changed, List<StateEvent> events) {
-        if (changed != host || !isLive) {
+        if (changed != host || !isLive || updateSuspension()) {
             return;
         }
         position = host.replica().map().snapshot();
@@ -129,6 +159,33 @@ final class RoamingWatcher implements SimulationObserver {
     }
 
     @Override
+    public void readinessChanged(SimulatedHost changed, boolean isReady) {
+        if (changed == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost at, Event event, List<Effect> effects) {
+        if (at == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    /// A daemon sends nothing to its watchers while it is too small for the keys, and a reset afterwards.
+    ///
+    /// @return whether this replaces the current events
+    private boolean updateSuspension() {
+        boolean wasSuspended = isSuspended;
+        isSuspended = host.replica().phase().isTooSmall();
+        if (wasSuspended && !isSuspended) {
+            position = host.replica().map().snapshot();
+            reset(position);
+        }
+        return wasSuspended || isSuspended;
+    }
+
+    @Override
     public void processEnded(SimulatedHost ended, String reason) {
         if (ended == host) {
             connect(null);
@@ -140,7 +197,7 @@ final class RoamingWatcher implements SimulationObserver {
     /// @return false if the watcher still waits for its node
     boolean finish() {
         if (host == null) {
-            connect(randomHost());
+            connect(simulation.host(number % simulation.hosts().size()));
         }
         resumeIfPossible();
         if (isLive) {
@@ -152,7 +209,10 @@ final class RoamingWatcher implements SimulationObserver {
                 differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);
             }
             // The copy continues with higher numbers, so the cursor seems to be part of its log.
-            differences.keySet().removeIf(holders::hasLostBranch);
+            differences
+                    .keySet()
+                    .removeIf(key ->
+                            simulation.exemptions().excuse(Exemption.WATCHER_AFTER_FORK, holders.hasLostBranch(key)));
             Violation.unless(differences.isEmpty(), "a watcher has %s; it %s", differences, lastResume);
         }
         return isLive;
