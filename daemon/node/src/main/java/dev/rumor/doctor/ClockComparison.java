@@ -51,7 +51,7 @@ final class ClockComparison {
                         member,
                         "its clock is " + Quantity.number(Math.round(Math.abs(millis) / 1e3))
                                 + (millis > 0 ? " s ahead of " : " s behind ") + others,
-                        "synchronise the clock of this host with NTP"));
+                        "synchronise the clock of this host with NTP, or an older write can win a conflict"));
             }
         });
         return findings;

@@ -91,11 +91,11 @@ public final class Replica {
         context = new ReplicaContext(options, inputs, conditions, map);
         context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         commits = new CommitPlanner(context);
-        records = new OwnRecords(context);
+        clock = new ClusterClock(context, notes);
+        records = new OwnRecords(context, clock::writeMillis);
         follower = new LogFollower(context, notes.unread());
         pending = new PendingChanges(context, follower, commits);
         members = new Members(context, notes.hidden());
-        clock = new ClusterClock(context, notes);
         returning = new ReturningValues(context, follower, notes.origins());
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
@@ -402,6 +402,7 @@ public final class Replica {
     /// @param areRecorded see [HistoryRecorder#changed]
     private void publish(List<StateEvent> events, boolean areRecorded) {
         records.finishApplied();
+        clock.mapChanged();
         if (!events.isEmpty()) {
             if (events.stream().anyMatch(Retirement::changesChain)) {
                 updateSoon();

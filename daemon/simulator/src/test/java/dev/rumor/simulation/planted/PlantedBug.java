@@ -210,7 +210,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node with a slow clock cannot replace newer values",
                     12,
                     "state/apply/LocalWrites.java",
-                    "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall + ahead));",
+                    "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall));",
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);"),
             new PlantedBug(
                     "a node deletes the keys that another member has not received yet",

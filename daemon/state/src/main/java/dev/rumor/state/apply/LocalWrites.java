@@ -24,12 +24,11 @@ import java.util.TreeMap;
 /// therefore always replace a value that it has seen, however wrong the clocks are. The host must append the
 /// records to the log in the order in which they were created.
 ///
-/// The timestamps are hybrid clocks: milliseconds since 1970, and a counter in the lower 16 bits. If one member
-/// has a clock that is ahead, the others follow it: their timestamps then also grow with the time, so the later
-/// one of two writes still wins.
+/// The timestamps are hybrid clocks: milliseconds since 1970, and a counter in the lower 16 bits.
 public final class LocalWrites {
 
-    private static final long MAX_MILLIS = StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS + 1;
+    /// No clock can use up the timestamps.
+    public static final long MAX_MILLIS = StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS + 1;
 
     private final StateMap map;
     private final Limits limits;
@@ -39,9 +38,6 @@ public final class LocalWrites {
     private final TreeMap<String, Integer> unfinished = new TreeMap<>();
 
     private long lastTimestamp;
-
-    /// How far the timestamps are ahead of this node's wall clock.
-    private long ahead;
 
     /// Create this object after the map has applied all records of this node that are in the log.
     public LocalWrites(StateMap map, Limits limits) {
@@ -123,8 +119,7 @@ public final class LocalWrites {
     private long nextTimestamp(long nowMillis) {
         long wall = Math.min(nowMillis, MAX_MILLIS) << Run.CLOCK_COUNTER_BITS;
         long last = Math.max(lastTimestamp, map.latestTimestamp());
-        ahead = Math.max(ahead, last - wall);
-        lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall + ahead));
+        lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall));
         return lastTimestamp;
     }
 

@@ -8,6 +8,7 @@ import dev.rumor.state.entry.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ public final class OwnRecords {
 
     private final ReplicaContext context;
     private final LocalWrites writes;
+    private final LongSupplier time;
 
     /// By timestamp.
     private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
@@ -27,7 +29,9 @@ public final class OwnRecords {
     /// Null until the node accepts records.
     private @Nullable Origin origin;
 
-    public OwnRecords(ReplicaContext context) {
+    /// @param time for the timestamps, in milliseconds since 1970
+    public OwnRecords(ReplicaContext context, LongSupplier time) {
+        this.time = time;
         this.context = context;
         this.writes = new LocalWrites(context.map(), context.limits());
     }
@@ -40,7 +44,7 @@ public final class OwnRecords {
         origin = own;
         if (!unapplied.isEmpty()) {
             // Each of these records can be in the log of either origin. This one follows all of them.
-            append(writes.announcement(context.wallMillis()));
+            append(writes.announcement(time.getAsLong()));
         }
     }
 
@@ -52,7 +56,7 @@ public final class OwnRecords {
     ///
     /// @param attributes those of all changes
     public Preparation prepare(List<Draft> drafts, Attributes attributes) {
-        Preparation result = writes.prepare(drafts, attributes, context.wallMillis());
+        Preparation result = writes.prepare(drafts, attributes, time.getAsLong());
         if (result instanceof Preparation.Ready(StateRecord record)) {
             unapplied.put(record.timestamp(), record);
         }
@@ -114,13 +118,13 @@ public final class OwnRecords {
     public void announce(Origin own) {
         long oldest = unapplied.isEmpty() ? 0 : unapplied.firstKey();
         if (oldest == 0 || oldest == oldestUnapplied) {
-            writes.announce(own, context.wallMillis()).ifPresent(this::append);
+            writes.announce(own, time.getAsLong()).ifPresent(this::append);
         }
         oldestUnapplied = oldest;
     }
 
     /// Like [#announce], for a map that sees neither the tombstones of the others nor this record.
     public void announceAlways() {
-        context.emit(new ReplicaEffect.Append(writes.announcement(context.wallMillis())));
+        context.emit(new ReplicaEffect.Append(writes.announcement(time.getAsLong())));
     }
 }

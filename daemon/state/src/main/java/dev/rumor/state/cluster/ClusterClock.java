@@ -1,5 +1,7 @@
 package dev.rumor.state.cluster;
 
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.apply.LocalWrites;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.sync.SyncMessage;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
 /// The clock can be set while the node is stopped. After a restart, the time is therefore *unconfirmed* until a
 /// member agrees with it. Such a time only hides the stored values, because a deletion would spread to all
 /// members.
+///
+/// The timestamps of writes come from the same time, see [#writeMillis].
 @NullMarked
 public final class ClusterClock {
 
@@ -75,6 +79,7 @@ public final class ClusterClock {
 
     private final ReplicaContext context;
     private final TreeMap<Long, Peer> peers = new TreeMap<>();
+    private final TimestampFloor floor;
 
     /// The wall clock of this node minus its monotonic clock.
     private long ownBase;
@@ -105,6 +110,7 @@ public final class ClusterClock {
         this.savedBase = saved.reachedMillis() - monotonic();
         this.startMillis = context.wallMillis() + Math.max(0, correction);
         this.isConfirmed = saved.reachedMillis() == 0;
+        this.floor = new TimestampFloor(saved.leadEndMillis(), context.wallMillis(), monotonic());
         if (saved.clockCorrectionMillis() != 0) {
             waitUntil = context.nanos() + START_MILLIS * 1_000_000;
         }
@@ -129,6 +135,19 @@ public final class ClusterClock {
             recompute();
         }
         return wall + correction;
+    }
+
+    /// The time for the timestamp of a write. An unconfirmed correction would falsify a clock that was repaired.
+    public long writeMillis() {
+        return Math.max(isConfirmed ? millis() : context.wallMillis(), floor.at(monotonic()));
+    }
+
+    public void mapChanged() {
+        floor.raise(context.map().latestTimestamp() >> Run.CLOCK_COUNTER_BITS, monotonic());
+    }
+
+    long leadEndMillis() {
+        return floor.leadEnd();
     }
 
     long correction() {
@@ -270,7 +289,10 @@ public final class ClusterClock {
     }
 
     private void send(long link, long number, boolean isAnswer) {
-        context.send(link, new SyncMessage.Time(number, isAnswer, context.wallMillis(), correction).encode());
+        context.send(
+                link,
+                new SyncMessage.Time(number, isAnswer, context.wallMillis(), correction, floor.at(monotonic()))
+                        .encode());
     }
 
     /// @param isNew whether this node still waits for its first synchronisation
@@ -302,10 +324,19 @@ public final class ClusterClock {
         peer.correction = time.correctionMillis();
         peer.isLeading = isNew && (!isPeerNew || peer.base > ownBase);
         recompute();
-        isConfirmed |= Math.abs(peer.base + peer.correction - ownBase - correction) <= 2 * TOLERANCE_MILLIS;
+        isConfirmed |= agrees(peer);
+        // A record does not show how long it has travelled, so the other members need this floor too.
+        if (Math.min(time.floorMillis(), LocalWrites.MAX_MILLIS) > writeMillis() + TOLERANCE_MILLIS) {
+            hasChanged = true;
+        }
+        floor.raise(time.floorMillis(), monotonic());
         if (monotonic() >= nextAnnouncement) {
             announceChange();
         }
+    }
+
+    private boolean agrees(Peer peer) {
+        return Math.abs(peer.base + peer.correction - ownBase - correction) <= 2 * TOLERANCE_MILLIS;
     }
 
     private void announceChange() {
@@ -318,7 +349,10 @@ public final class ClusterClock {
 
     /// Repeats measurements and warns about wrong clocks. Call this every few seconds.
     void update() {
-        millis();
+        long now = millis();
+        if (peers.values().stream().anyMatch(peer -> peer.isMeasured && agrees(peer))) {
+            floor.measureLead(now, monotonic());
+        }
         announceChange();
         if (monotonic() >= nextRefresh && !peers.isEmpty()) {
             nextRefresh = monotonic() + REFRESH_MILLIS;

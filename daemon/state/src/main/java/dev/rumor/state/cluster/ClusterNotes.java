@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param hidden the members whose values are hidden, with the version of their entry in the member list
 /// @param origins see [ReturningValues]
 /// @param unread see [dev.rumor.state.apply.LogFollower#unread]
+/// @param leadEndMillis see [TimestampFloor#leadEnd]
 @NullMarked
 public record ClusterNotes(
         Synchronised synchronised,
@@ -33,11 +34,12 @@ public record ClusterNotes(
         long reachedMillis,
         SortedMap<Origin, Long> hidden,
         SortedSet<Origin> origins,
-        SortedMap<Origin, Long> unread) {
+        SortedMap<Origin, Long> unread,
+        long leadEndMillis) {
 
     /// The notes of a directory from release 0.2.
     public static final ClusterNotes NONE =
-            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
+            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>(), new TreeMap<>(), 0);
 
     /// See [Contact].
     public enum Synchronised {
@@ -54,12 +56,20 @@ public record ClusterNotes(
     public static final ClusterNotes NEW = NONE.with(Synchronised.NO);
 
     public ClusterNotes with(Synchronised state) {
-        return new ClusterNotes(state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread);
+        return new ClusterNotes(
+                state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread, leadEndMillis);
     }
 
     public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
         return new ClusterNotes(
-                synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, logs);
+                synchronised,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                logs,
+                leadEndMillis);
     }
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
@@ -88,7 +98,8 @@ public record ClusterNotes(
                         notes.reachedMillis(),
                         notes.hidden(),
                         origins,
-                        notes.unread())
+                        notes.unread(),
+                        notes.leadEndMillis())
                 .encode();
         keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
         return new StoredKeys.Saved(
@@ -113,8 +124,11 @@ public record ClusterNotes(
         encodeNumbers(hidden, encoder);
         encoder.list(origins, encoder::origin);
         encoder.attributes(Attributes.NONE).fixed(reachedMillis);
-        if (!unread.isEmpty()) { // earlier releases ignore further bytes
+        if (!unread.isEmpty() || leadEndMillis != 0) { // earlier releases ignore further bytes
             encodeNumbers(unread, encoder);
+        }
+        if (leadEndMillis != 0) {
+            encoder.fixed(leadEndMillis);
         }
         return encoder.toBytes();
     }
@@ -135,8 +149,16 @@ public record ClusterNotes(
         decoder.attributes();
         long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
         SortedMap<Origin, Long> unread = decoder.hasMore() ? decodeNumbers(decoder) : new TreeMap<>();
+        long leadEndMillis = decoder.hasMore() ? decoder.fixed() : 0;
         return new ClusterNotes(
-                synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread);
+                synchronised,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                unread,
+                leadEndMillis);
     }
 
     private static SortedMap<Origin, Long> decodeNumbers(Decoder decoder) throws InvalidStateException {

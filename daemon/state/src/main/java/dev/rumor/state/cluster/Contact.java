@@ -302,6 +302,7 @@ public final class Contact {
         boolean hasOtherOrigins = !notes.origins().equals(saved.origins());
         boolean hasChanged = notes.synchronised() != saved.synchronised()
                 || notes.clockCorrectionMillis() != saved.clockCorrectionMillis()
+                || notes.leadEndMillis() != saved.leadEndMillis()
                 || hasOtherOrigins
                 || !notes.hidden().equals(saved.hidden())
                 || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
@@ -340,7 +341,8 @@ public final class Contact {
                 clock.reachedMillis(),
                 members.hidden(),
                 returning.origins(),
-                ClusterNotes.NONE.unread());
+                ClusterNotes.NONE.unread(),
+                clock.leadEndMillis());
     }
 
     private long save() {

@@ -51,7 +51,9 @@ public sealed interface SyncMessage {
     ///
     /// @param number the monotonic clock of the member that asks, which the answer repeats
     /// @param correctionMillis see [ClusterClock]
-    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) implements SyncMessage {}
+    /// @param floorMillis see `TimestampFloor`; releases before 0.5 ignore these last bytes, and their floor is 0
+    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis)
+            implements SyncMessage {}
 
     /// All entries between two keys, see [KeyRange].
     record Content(String from, String to, List<KeyEntry> entries) {}
@@ -75,11 +77,12 @@ public sealed interface SyncMessage {
                 encode(encoder, differing);
             }
             case NotReady(long number) -> encoder.number(3).number(number);
-            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) ->
+            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis) ->
                 encoder.number(isAnswer ? 5 : 4)
                         .number(number)
                         .fixed(wallMillis)
-                        .fixed(correctionMillis);
+                        .fixed(correctionMillis)
+                        .fixed(floorMillis);
         }
         return encoder.attributes(Attributes.NONE).toBytes();
     }
@@ -126,7 +129,13 @@ public sealed interface SyncMessage {
                         decodeRanges(decoder));
             case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
             case 3 -> new NotReady(number);
-            case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
+            case 4, 5 ->
+                new Time(
+                        number,
+                        kind == 5,
+                        decodeMillis(decoder),
+                        decodeMillis(decoder),
+                        decoder.hasMore() ? decodeMillis(decoder) : 0);
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
         };
     }

@@ -151,7 +151,7 @@ class LocalWritesTest {
         a.now += 10;
         Logged third = a.put("m", "3");
         assertThat(second.record().timestamp()).isGreaterThan(first.record().timestamp());
-        assertThat(third.record().timestamp() - second.record().timestamp()).isBetween(9L << 16, 10L << 16);
+        assertThat(third.record().timestamp()).isGreaterThan(second.record().timestamp());
     }
 
     @Test

@@ -26,7 +26,8 @@ class ClusterNotesTest {
                 reachedMillis,
                 new TreeMap<>(Map.of(new Origin("b", 7), 9L)),
                 new TreeSet<>(Set.of(new Origin("a", 5))),
-                new TreeMap<>());
+                new TreeMap<>(),
+                0);
     }
 
     private static ClusterNotes decode(String hex) throws InvalidStateException {
@@ -49,6 +50,13 @@ class ClusterNotesTest {
         ClusterNotes notes = notes(2_000).withUnread(new TreeMap<>(Map.of(new Origin("c", 3), 4L)));
         assertThat(HexFormat.of().formatHex(notes.encode())).isEqualTo(WITH_TAIL + "0101630304");
         assertThat(ClusterNotes.decode(notes.encode())).isEqualTo(notes);
+    }
+
+    @Test
+    void the_end_of_the_lead_follows_the_unread_logs() throws InvalidStateException {
+        String hex = WITH_TAIL + "00b80b000000000000";
+        assertThat(decode(hex).leadEndMillis()).isEqualTo(3_000);
+        assertThat(HexFormat.of().formatHex(decode(hex).encode())).isEqualTo(hex);
     }
 
     @Test
