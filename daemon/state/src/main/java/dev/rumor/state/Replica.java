@@ -30,6 +30,7 @@ import dev.rumor.state.cluster.MemoryShortage;
 import dev.rumor.state.cluster.Retirement;
 import dev.rumor.state.cluster.ReturningValues;
 import dev.rumor.state.cluster.TombstoneRetention;
+import dev.rumor.state.cluster.TrimHandover;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.LoggedRecord;
@@ -73,6 +74,7 @@ public final class Replica {
     private final MemoryShortage shortage;
     private final TombstoneRetention tombstones;
     private final CatchUp catchUp;
+    private final TrimHandover handover;
     private final RolloutEngine rollouts;
 
     /// The changes of the map during the current event.
@@ -101,7 +103,8 @@ public final class Replica {
         shortage = new MemoryShortage(
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
         tombstones = new TombstoneRetention(context, shortage, follower, records);
-        catchUp = new CatchUp(context, follower, commits, contact, shortage);
+        handover = new TrimHandover(context, follower, commits, shortage);
+        catchUp = new CatchUp(context, follower, commits, contact, shortage, handover);
         rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
     }
 
@@ -229,6 +232,7 @@ public final class Replica {
             }
             case ReplicaEvent.Signal signal -> signalled(signal);
         }
+        handover.proceed();
         if (commits.isDue()) {
             commit(false);
         }
@@ -315,13 +319,7 @@ public final class Replica {
                 changeMembers(save.entry());
                 return; // a branch precedes the move of its records
             }
-            case Effect.Trim trim -> {
-                if (shortage.reliesOnOthers()) {
-                    context.emit(new ReplicaEffect.Trim(trim));
-                } else {
-                    commits.trim(follower.limit(trim));
-                }
-            }
+            case Effect.Trim trim -> handover.trim(trim);
             default -> {}
         }
         proceed();
@@ -364,6 +362,7 @@ public final class Replica {
         } else if (entry instanceof Branch branch) {
             // The source of a copy may not know the branch yet, and its numbers then refer to the other continuation.
             catchUp.copier().cancel();
+            handover.branchFound();
             publish(map.branchFound(branch), false);
         } else if (entry instanceof Member member) {
             tombstones.stateUnwrittenKeys(member);

@@ -12,6 +12,7 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,15 +20,25 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The writes that each disk has received. Only a fault takes a write from a disk. If the node itself trims, skips
-/// or overwrites a write, it still counts as a holder, so such a loss is a violation.
+/// or overwrites a write, it still counts as a holder, so such a loss is a violation. The exception is a
+/// member that is too small: it hands a write over if it trims the record while another disk has saved the change.
 final class Holders implements SimulationObserver {
 
     private static final class Content {
         private final BitSet inLog = new BitSet();
         private final BitSet inSavedMap = new BitSet();
+        private final BitSet handedOver = new BitSet();
+
+        /// The other disks at the begin of the current trim, if the node is too small.
+        private List<Content> receivers = List.of();
+
+        /// The writes that the saved map has applied, including replaced ones.
+        private Predicate<WriteVersion> isSaved = _ -> false;
 
         /// A fault can damage a run before the node is notified that it is stored.
         private final BitSet damaged = new BitSet();
@@ -63,7 +74,9 @@ final class Holders implements SimulationObserver {
     }
 
     boolean survives(KeyWrite write) {
-        return simulation.hosts().stream().anyMatch(host -> holds(host, write));
+        return simulation.hosts().stream()
+                .anyMatch(
+                        host -> holds(host, write) && !content(host).handedOver.get(write.index));
     }
 
     /// Whether a copy of a directory has continued its log without a write of this key, and the nodes cannot find
@@ -114,7 +127,17 @@ final class Holders implements SimulationObserver {
             history.forEach(stored.after(), stored.upTo(), write -> inLog.set(write.index));
             inLog.andNot(content(host).damaged);
         }
+        if (event instanceof Event.Trimmed trimmed && !content(host).receivers.isEmpty()) {
+            trimmed.logs().forEach(log -> handOver(content(host), log));
+        }
         for (Effect effect : effects) {
+            if (effect instanceof Effect.Trim) {
+                content(host).receivers = simulation.hosts().stream()
+                        .filter(other -> other != host && host.replica().phase().isTooSmall())
+                        .map(other -> disks.get(other.disk()))
+                        .filter(Objects::nonNull)
+                        .toList();
+            }
             if (effect instanceof Effect.Append(Run run)) {
                 history.of(run).forEach(write -> content(host).damaged.clear(write.index));
                 content(host).damagedRuns.removeIf(each -> each.end().equals(run.end()));
@@ -122,14 +145,25 @@ final class Holders implements SimulationObserver {
         }
     }
 
+    private void handOver(Content small, Event.LogBegin trimmed) {
+        history.all().stream()
+                .filter(write -> small.inLog.get(write.index) && !small.inSavedMap.get(write.index))
+                .filter(write -> write.version.id().origin().equals(trimmed.origin()))
+                .filter(write -> write.version.id().number() <= trimmed.begin().number())
+                .filter(write -> small.receivers.stream().anyMatch(other -> other.isSaved.test(write.version)))
+                .forEach(write -> small.handedOver.set(write.index));
+    }
+
     @Override
     public void mapSaved(SimulatedHost host, Snapshot map) {
+        content(host).isSaved = write -> map.progress().includes(write);
         for (String key : history.keys()) {
             KeyEntry entry = map.entries().get(key);
             // The tombstone of a while-up value does not let its writer set the value again.
             if (entry != null
                     && !(entry.value() == null && entry.lifetime().isWhileUp() && history.find(entry).host == host)) {
                 content(host).inSavedMap.set(history.find(entry).index);
+                content(host).handedOver.clear(history.find(entry).index);
             }
         }
     }

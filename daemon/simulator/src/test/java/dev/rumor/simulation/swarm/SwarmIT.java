@@ -8,8 +8,6 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class SwarmIT {
@@ -60,29 +58,6 @@ class SwarmIT {
                 .containsKeys("retry while down", "fix", "fix of a named service", "unchanged value", "undo")
                 .containsKeys("approval", "deadline without approval", "deadline without a read", "unused key")
                 .containsKeys("canary leaves", "restart with staged values", "non-user dies");
-    }
-
-    /// With `--when-full trim`, at a cluster version at which a member cannot state that it is too small.
-    @ParameterizedTest
-    @ValueSource(longs = {160_208, 1_665_220, 1_839_400, 2_066_607})
-    void aSmallMemberKeepsTheLastCopyOfAWrite(long seed) throws InterruptedException {
-        assertSucceedsWithRollouts(seed);
-    }
-
-    /// With `--when-full refuse`, while another member is too small.
-    @ParameterizedTest
-    @ValueSource(longs = {3_050_380, 3_152_344, 3_272_280})
-    void aFullLogWaitsForAMemberWhoseDiskHasJustRecovered(long seed) throws InterruptedException {
-        assertSucceedsWithRollouts(seed);
-    }
-
-    private static void assertSucceedsWithRollouts(long seed) throws InterruptedException {
-        Swarm swarm = new Swarm(seed, seed + 1, Set.of(Feature.UNSTAGED, Feature.USERS), TRACES);
-
-        swarm.run(1, () -> false);
-
-        assertThat(swarm.failures().stream().map(swarm::report).toList()).isEmpty();
-        assertThat(swarm.completed()).isOne();
     }
 
     @Test

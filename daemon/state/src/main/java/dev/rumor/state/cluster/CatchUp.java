@@ -50,6 +50,7 @@ public final class CatchUp {
     private final CommitPlanner commits;
     private final Contact contact;
     private final MemoryShortage shortage;
+    private final TrimHandover handover;
     private final CopyVerifier verifier;
     private final Copier copier;
 
@@ -71,12 +72,14 @@ public final class CatchUp {
             LogFollower follower,
             CommitPlanner commits,
             Contact contact,
-            MemoryShortage shortage) {
+            MemoryShortage shortage,
+            TrimHandover handover) {
         this.context = context;
         this.follower = follower;
         this.commits = commits;
         this.contact = contact;
         this.shortage = shortage;
+        this.handover = handover;
         this.verifier = new CopyVerifier(context, follower);
         this.copier = new Copier(context, verifier);
     }
@@ -158,6 +161,8 @@ public final class CatchUp {
                     copier.received(link, refusal);
                 }
                 case SyncMessage.Time time -> contact.received(link, time);
+                case SyncMessage.SaveRequest request -> handover.received(link, request);
+                case SyncMessage.Saved saved -> handover.received(link, saved);
             }
         } catch (InvalidStateException e) {
             String member = context.links().getOrDefault(link, "a former member");

@@ -76,8 +76,8 @@ public final class MemoryShortage {
         this.hasCopyFailed = unloadedMemory > 0;
     }
 
-    /// Whether another member keeps the keys, so that this node can remove records that it has not applied.
-    public boolean reliesOnOthers() {
+    /// Whether another member states that it keeps the keys, see [TrimHandover].
+    boolean reliesOnOthers() {
         return isTooSmall() && others.isKeptElsewhere();
     }
 

@@ -9,14 +9,16 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
 import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.ForgottenOrigins;
 import dev.rumor.state.map.LostRecords;
 import dev.rumor.state.map.MapProgress;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// The messages of a [MapSync], and of the [ClusterClock].
+/// The messages of a [MapSync], of the [ClusterClock], and of the `TrimHandover`.
 public sealed interface SyncMessage {
 
     /// The sender asks for the differences in these ranges.
@@ -55,6 +57,33 @@ public sealed interface SyncMessage {
     record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis)
             implements SyncMessage {}
 
+    /// A member that is too small wants to trim its logs up to these positions. Needs the cluster version 0.5.
+    ///
+    /// @param path the link on which each forwarding member has received the request
+    /// @param needsDisk false if the map of an ephemeral member is enough
+    record SaveRequest(long number, List<Long> path, boolean needsDisk, List<StateRecordId> positions)
+            implements SyncMessage {
+
+        public static final int MAX_PATH = 16;
+
+        public SaveRequest forwardedFrom(long link) {
+            return new SaveRequest(
+                    number, Stream.concat(path.stream(), Stream.of(link)).toList(), needsDisk, positions);
+        }
+
+        public Saved answer(List<StateRecordId> saved) {
+            return new Saved(number, path, saved);
+        }
+    }
+
+    /// The store of a member has the changes up to these positions. The answer returns along the path of its request.
+    record Saved(long number, List<Long> path, List<StateRecordId> positions) implements SyncMessage {
+
+        public Saved returned() {
+            return new Saved(number, path.subList(0, path.size() - 1), positions);
+        }
+    }
+
     /// All entries between two keys, see [KeyRange].
     record Content(String from, String to, List<KeyEntry> entries) {}
 
@@ -83,6 +112,14 @@ public sealed interface SyncMessage {
                         .fixed(wallMillis)
                         .fixed(correctionMillis)
                         .fixed(floorMillis);
+            case SaveRequest(long number, List<Long> path, boolean needsDisk, List<StateRecordId> positions) ->
+                encoder.number(10)
+                        .number(number)
+                        .list(path, encoder::fixed)
+                        .number(needsDisk ? 1 : 0)
+                        .list(positions, encoder::id);
+            case Saved(long number, List<Long> path, List<StateRecordId> positions) ->
+                encoder.number(11).number(number).list(path, encoder::fixed).list(positions, encoder::id);
         }
         return encoder.attributes(Attributes.NONE).toBytes();
     }
@@ -136,8 +173,19 @@ public sealed interface SyncMessage {
                         decodeMillis(decoder),
                         decodeMillis(decoder),
                         decoder.hasMore() ? decodeMillis(decoder) : 0);
+            case 10 ->
+                new SaveRequest(
+                        number,
+                        decodePath(decoder),
+                        decoder.number() != 0,
+                        decoder.list(decoder.number(), decoder::id));
+            case 11 -> new Saved(number, decodePath(decoder), decoder.list(decoder.number(), decoder::id));
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
         };
+    }
+
+    private static List<Long> decodePath(Decoder decoder) throws InvalidStateException {
+        return decoder.list(decoder.number("length of the path", SaveRequest.MAX_PATH), decoder::fixed);
     }
 
     /// The limit prevents an overflow in sums of times.

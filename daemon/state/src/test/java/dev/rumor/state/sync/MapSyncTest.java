@@ -208,7 +208,10 @@ class MapSyncTest {
                     case SyncMessage.Request changed -> MapSync.answer(changed, a.map);
                     case SyncMessage.Answer changed ->
                         new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());
-                    case SyncMessage.NotReady _, SyncMessage.Time _ -> {}
+                    case SyncMessage.NotReady _,
+                            SyncMessage.Time _,
+                            SyncMessage.SaveRequest _,
+                            SyncMessage.Saved _ -> {}
                 }
             } catch (InvalidStateException e) {
                 assertThat(e).hasMessageNotContaining("null");
