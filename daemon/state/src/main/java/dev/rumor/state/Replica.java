@@ -32,6 +32,7 @@ import dev.rumor.state.cluster.Retirement;
 import dev.rumor.state.cluster.ReturningValues;
 import dev.rumor.state.cluster.TombstoneRemoval;
 import dev.rumor.state.cluster.TombstoneRetention;
+import dev.rumor.state.cluster.TrimHandover;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.LoggedRecord;
@@ -76,6 +77,7 @@ public final class Replica {
     private final TombstoneRetention retention;
     private final AnnouncedRemoval announced;
     private final CatchUp catchUp;
+    private final TrimHandover handover;
     private final RolloutEngine rollouts;
 
     /// The changes of the map during the current event.
@@ -97,18 +99,19 @@ public final class Replica {
         context = new ReplicaContext(options, inputs, conditions, map);
         context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         commits = new CommitPlanner(context);
-        records = new OwnRecords(context);
+        clock = new ClusterClock(context, notes);
+        records = new OwnRecords(context, clock::writeMillis);
         follower = new LogFollower(context, notes.unread());
         pending = new PendingChanges(context, follower, commits);
         members = new Members(context, notes.hidden());
-        clock = new ClusterClock(context, notes);
         returning = new ReturningValues(context, follower, notes.origins());
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
         retention = new TombstoneRetention(context, shortage);
         announced = new AnnouncedRemoval(context, retention, shortage, follower, records);
-        catchUp = new CatchUp(context, follower, commits, contact, shortage);
+        handover = new TrimHandover(context, follower, commits, shortage);
+        catchUp = new CatchUp(context, follower, commits, contact, shortage, handover);
         rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
     }
 
@@ -236,6 +239,7 @@ public final class Replica {
             }
             case ReplicaEvent.Signal signal -> signalled(signal);
         }
+        handover.proceed();
         if (commits.isDue()) {
             commit(false);
         }
@@ -322,13 +326,7 @@ public final class Replica {
                 changeMembers(save.entry());
                 return; // a branch precedes the move of its records
             }
-            case Effect.Trim trim -> {
-                if (shortage.reliesOnOthers()) {
-                    context.emit(new ReplicaEffect.Trim(trim));
-                } else {
-                    commits.trim(follower.limit(trim));
-                }
-            }
+            case Effect.Trim trim -> handover.trim(trim);
             default -> {}
         }
         proceed();
@@ -371,6 +369,7 @@ public final class Replica {
         } else if (entry instanceof Branch branch) {
             // The source of a copy may not know the branch yet, and its numbers then refer to the other continuation.
             catchUp.copier().cancel();
+            handover.branchFound();
             publish(map.branchFound(branch), false);
         } else if (entry instanceof Member member) {
             announced.stateUnwrittenKeys(member);
@@ -412,6 +411,7 @@ public final class Replica {
         map.takeLateWrites()
                 .forEach(late -> context.warn(
                         "the write " + late.id() + " may have restored the deleted key '" + late.key() + "'"));
+        clock.mapChanged();
         if (!events.isEmpty()) {
             if (events.stream().anyMatch(Retirement::changesChain)) {
                 updateSoon();

@@ -12,14 +12,16 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
 import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.ForgottenOrigins;
 import dev.rumor.state.map.LostRecords;
 import dev.rumor.state.map.MapProgress;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// The messages of a [MapSync], and of the [ClusterClock].
+/// The messages of a [MapSync], of the [ClusterClock], and of the `TrimHandover`.
 public sealed interface SyncMessage {
 
     /// The sender asks for the differences in these ranges.
@@ -75,7 +77,36 @@ public sealed interface SyncMessage {
     ///
     /// @param number the monotonic clock of the member that asks, which the answer repeats
     /// @param correctionMillis see [ClusterClock]
-    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) implements SyncMessage {}
+    /// @param floorMillis see `TimestampFloor`; releases before 0.5 ignore these last bytes, and their floor is 0
+    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis)
+            implements SyncMessage {}
+
+    /// A member that is too small wants to trim its logs up to these positions. Needs the cluster version 0.5.
+    ///
+    /// @param path the link on which each forwarding member has received the request
+    /// @param needsDisk false if the map of an ephemeral member is enough
+    record SaveRequest(long number, List<Long> path, boolean needsDisk, List<StateRecordId> positions)
+            implements SyncMessage {
+
+        public static final int MAX_PATH = 16;
+
+        public SaveRequest forwardedFrom(long link) {
+            return new SaveRequest(
+                    number, Stream.concat(path.stream(), Stream.of(link)).toList(), needsDisk, positions);
+        }
+
+        public Saved answer(List<StateRecordId> saved) {
+            return new Saved(number, path, saved);
+        }
+    }
+
+    /// The store of a member has the changes up to these positions. The answer returns along the path of its request.
+    record Saved(long number, List<Long> path, List<StateRecordId> positions) implements SyncMessage {
+
+        public Saved returned() {
+            return new Saved(number, path.subList(0, path.size() - 1), positions);
+        }
+    }
 
     /// All entries between two keys, see [KeyRange].
     record Content(String from, String to, List<KeyEntry> entries) {}
@@ -112,11 +143,20 @@ public sealed interface SyncMessage {
                                 each -> encoder.number(each.getKey())
                                         .bytes(each.getValue().bytes()));
             case NotReady(long number) -> encoder.number(3).number(number);
-            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) ->
+            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis) ->
                 encoder.number(isAnswer ? 5 : 4)
                         .number(number)
                         .fixed(wallMillis)
-                        .fixed(correctionMillis);
+                        .fixed(correctionMillis)
+                        .fixed(floorMillis);
+            case SaveRequest(long number, List<Long> path, boolean needsDisk, List<StateRecordId> positions) ->
+                encoder.number(10)
+                        .number(number)
+                        .list(path, encoder::fixed)
+                        .number(needsDisk ? 1 : 0)
+                        .list(positions, encoder::id);
+            case Saved(long number, List<Long> path, List<StateRecordId> positions) ->
+                encoder.number(11).number(number).list(path, encoder::fixed).list(positions, encoder::id);
         }
         encoder.attributes(Attributes.NONE);
         if (this instanceof Answer answer
@@ -171,7 +211,21 @@ public sealed interface SyncMessage {
                         decodeRanges(decoder));
             case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
             case 3 -> new NotReady(number);
-            case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
+            case 4, 5 ->
+                new Time(
+                        number,
+                        kind == 5,
+                        decodeMillis(decoder),
+                        decodeMillis(decoder),
+                        decoder.hasMore() ? decodeMillis(decoder) : 0);
+            case 10 ->
+                new SaveRequest(
+                        number,
+                        decodePath(decoder),
+                        decoder.number() != 0,
+                        decoder.list(decoder.number(), decoder::id));
+            case 11 -> new Saved(number, decodePath(decoder), decoder.list(decoder.number(), decoder::id));
+
             case 6 -> new DeletionsRequest(number, decodeIndex(decoder), decodeHashes(decoder));
             case 7 ->
                 new DeletionsAnswer(
@@ -179,6 +233,7 @@ public sealed interface SyncMessage {
                         (int) decoder.number("next bucket", Deletions.BUCKETS),
                         Horizon.decode(decoder),
                         decodeBuckets(decoder));
+
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
         };
     }
@@ -202,6 +257,10 @@ public sealed interface SyncMessage {
             buckets.put(index, Bucket.decode(index, decoder.bytes()));
         }
         return buckets;
+    }
+
+    private static List<Long> decodePath(Decoder decoder) throws InvalidStateException {
+        return decoder.list(decoder.number("length of the path", SaveRequest.MAX_PATH), decoder::fixed);
     }
 
     /// The limit prevents an overflow in sums of times.
