@@ -30,14 +30,9 @@ public enum Exemption {
     CONFIRMED_VALUE_LOST,
     NOT_READY_ALONE,
     WHILE_UP_NOT_RESTORED,
-    WHILE_UP_WINS_CONFLICT,
+
     UNSAVED_DISAPPEARANCE,
     WRONG_CLOCK,
-
-    // --- forgotten tombstones
-    FORGOTTEN_BEFORE_LATE_WRITE,
-    FORGOTTEN_BEFORE_FORK,
-    FORGOTTEN_BEFORE_WHILE_UP,
 
     // --- liveness and older releases
     PAUSE_WHILE_SUSPECTED,

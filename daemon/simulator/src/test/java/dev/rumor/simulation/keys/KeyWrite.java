@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 
@@ -57,7 +58,14 @@ final class KeyWrite {
     }
 
     boolean isNewerThan(KeyWrite other) {
-        return version.compareTo(other.version) > 0;
+        int byRank = Long.compare(rank(), other.rank());
+        return (byRank != 0 ? byRank : version.compareTo(other.version)) > 0;
+    }
+
+    /// A repeated write takes the place of its original.
+    private long rank() {
+        Rank stated = change.attributes().rank();
+        return stated == null || !isPlain() ? version.timestamp() : stated.timestamp();
     }
 
     /// Whether the client has replaced the other write, directly or through further writes.

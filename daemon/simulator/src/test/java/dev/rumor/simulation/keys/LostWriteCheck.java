@@ -69,7 +69,7 @@ final class LostWriteCheck {
     private boolean isUndecidable(KeyWrite write) {
         return strangers.isForgottenBefore(write, write)
                 && (hasMoved(write) || history.bypassing(write).findAny().isPresent())
-                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_FORK);
+                && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
     }
 
     /// A node that had trimmed the record knows it only under its former id.
@@ -104,16 +104,14 @@ final class LostWriteCheck {
                 current);
     }
 
-    /// A repeated write is newer than the original, but must not undo a deletion of this value. A member that
-    /// rejoins cannot wait for all others before it sets its while-up values again, so these can win a reported
-    /// conflict. Without the tombstone, no node knows whether a client or the removal has deleted the value.
+    /// A repeated write must not undo a deletion of this value. Before the cluster version 0.5, it lacks the rank of
+    /// the original. A while-up value can then win a reported conflict, or follow a forgotten deletion.
     private boolean undoes(KeyWrite current, KeyWrite write) {
         return write.isDeletion()
                 && write.follows(current.original)
                 && !(current.change.lifetime().isWhileUp()
-                        && (hasLostConflict(write) && simulation.exemptions().allow(Exemption.WHILE_UP_WINS_CONFLICT)
-                                || strangers.isForgottenBefore(write, current)
-                                        && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_WHILE_UP)));
+                        && (hasLostConflict(write) || strangers.isForgottenBefore(write, current))
+                        && simulation.exemptions().allow(Exemption.OLDER_RELEASE));
     }
 
     private boolean hasLostConflict(KeyWrite write) {

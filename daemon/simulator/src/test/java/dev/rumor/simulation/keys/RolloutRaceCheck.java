@@ -44,8 +44,11 @@ final class RolloutRaceCheck {
         StateMap map = host.replica().map();
         for (Draft change : changes) {
             KeyEntry entry = map.find(change.key());
-            long plain =
-                    entry == null ? map.removedTimestamp() : entry.version().timestamp();
+            long plain = entry == null || entry.isTombstone() && map.deletions().covers(entry)
+                    ? Math.max(
+                            map.deletions().timestampOf(change.key()),
+                            map.deletions().horizon().any())
+                    : entry.version().timestamp();
             Set<String> earlier = new HashSet<>();
             for (Value value : staged) {
                 if (entry != null

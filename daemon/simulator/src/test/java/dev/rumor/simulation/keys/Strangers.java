@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The writers that some node does not count as members. That node removes tombstones without waiting for their
-/// writes, and ends their while-up values.
+/// The writers that some node does not count as members. That node ends their while-up values. Before release 0.5, it
+/// also forgets deletions without waiting for their writes. Only such a node raises a horizon, because no simulation
+/// reaches the limit of the deletions.
 final class Strangers implements SimulationObserver {
 
     /// A node has removed tombstones.
@@ -71,7 +72,7 @@ final class Strangers implements SimulationObserver {
                         .anyMatch(each -> write.version.timestamp() <= each.timestamp
                                 && !each.members.contains(write.version.id().origin())
                                 && !each.arrived.get(write.index))
-                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_LATE_WRITE);
+                && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
     }
 
     boolean precedesRemovedTombstone(KeyWrite write) {
@@ -91,10 +92,12 @@ final class Strangers implements SimulationObserver {
         }
         StateMap map = host.replica().map();
         Seen seen = processes.computeIfAbsent(host, _ -> new Seen());
-        long newest = map.removedTimestamp() == 0 ? 0 : newestMissing(seen.entries, map.entries());
+        long newest = map.deletions().horizon().any() == 0
+                ? 0
+                : Math.min(map.deletions().horizon().any(), newestMissing(seen.entries, map.entries()));
         seen.entries = map.entries();
-        if (map.removedTimestamp() > removedTimestamp) {
-            removedTimestamp = map.removedTimestamp();
+        if (map.deletions().horizon().any() > removedTimestamp) {
+            removedTimestamp = map.deletions().horizon().any();
             newest = removedTimestamp;
             history.all().stream()
                     .filter(write -> !holders.isOnAllDisks(write))

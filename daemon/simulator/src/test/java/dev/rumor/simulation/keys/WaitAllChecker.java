@@ -150,13 +150,17 @@ final class WaitAllChecker implements SimulationObserver {
     private boolean hasOutlivedTombstone(SimulatedHost host, KeyWrite current, KeyWrite write) {
         boolean isBypassed = strangers.isForgottenBefore(current, current)
                 && history.bypassing(current).findAny().isPresent()
-                && simulation.exemptions().allow(Exemption.FORGOTTEN_BEFORE_FORK);
+                && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
         return (strangers.hasWritten(current) || isBypassed)
                 && history.of(write.key()).stream()
                         .anyMatch(other -> !write.isNewerThan(other)
                                 && lifetimes.canBeAbsent(other)
                                 && other.version.timestamp()
-                                        <= host.replica().map().removedTimestamp());
+                                        <= host.replica()
+                                                .map()
+                                                .deletions()
+                                                .horizon()
+                                                .any());
     }
 
     private boolean isCurrent(SimulatedHost host, KeyEntry entry, KeyWrite write) {

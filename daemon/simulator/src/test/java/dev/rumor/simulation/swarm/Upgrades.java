@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// An operator who upgrades hosts from the releases 0.2 and 0.3 while faults occur. The operator also holds the
+/// An operator who upgrades hosts from the releases 0.2 to 0.4 while faults occur. The operator also holds the
 /// cluster version back, and returns to the old release, even if it is too late for this.
 ///
 /// A host of release 0.2 must never store a change of keys that it cannot decode. At the end, all hosts must have
@@ -26,6 +26,7 @@ final class Upgrades implements SimulationObserver {
 
     static final String CURRENT = Simulation.SOFTWARE;
     static final String RELEASE_0_3 = "0.3.0";
+    private static final String RELEASE_0_4 = "0.4.0";
 
     /// Two idle members compare their lists after at most 16 s.
     private static final int MAX_SECONDS_TO_RISE = 60;
@@ -37,7 +38,7 @@ final class Upgrades implements SimulationObserver {
     /// One of this number of steps installs a release.
     private final int stepsPerChange;
 
-    /// The hosts with a lower number begin with release 0.2, and the others with 0.3, if they are old.
+    /// The hosts with a lower number begin with release 0.2, and the others with 0.3 or 0.4, if they are old.
     private final int oldestHosts;
 
     private int next;
@@ -72,7 +73,9 @@ final class Upgrades implements SimulationObserver {
     }
 
     private String oldRelease(SimulatedHost host) {
-        return host.number() < oldestHosts ? Release02.SOFTWARE : RELEASE_0_3;
+        return host.number() < oldestHosts
+                ? Release02.SOFTWARE
+                : simulation.options().seed() % 6 == 1 ? RELEASE_0_4 : RELEASE_0_3;
     }
 
     void step() {
@@ -141,7 +144,7 @@ final class Upgrades implements SimulationObserver {
 
     private List<SimulatedHost> notRisen() {
         return simulation.hosts().stream()
-                .filter(host -> host.disk().clusterVersion().isBefore(ClusterVersion.V0_4))
+                .filter(host -> host.disk().clusterVersion().isBefore(ClusterVersion.supportedBy(CURRENT)))
                 .toList();
     }
 }
