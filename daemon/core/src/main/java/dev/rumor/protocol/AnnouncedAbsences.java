@@ -3,7 +3,6 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message.TreeLink;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the absent members below the cluster version 0.4, with the only messages that older members understand.
 ///
 /// A node that cannot reach a member announces an [Absence] in the member list, and all nodes believe it. If the
 /// member still runs and receives the announcement, it publishes a newer entry.
 @NullMarked
-final class AnnouncedAbsences {
+final class AnnouncedAbsences implements AbsenceDetection {
 
     private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -52,46 +52,50 @@ final class AnnouncedAbsences {
         this.routes = routes;
     }
 
-    void linked(Link link) {
+    @Override
+    public void linked(Link link) {
         failed.keySet().removeIf(origin -> origin.name().equals(link.name()));
         membersVersion = -1;
     }
 
     /// The neighbours of a member in the tree notice its end long before a random visit does.
-    void unlinked(Link link) {
+    @Override
+    public void unlinked(Link link) {
         Member member = membership.get(link.origin());
-        boolean isUsed = link.up != TreeLink.NONE || link.down != TreeLink.NONE;
+        boolean isUsed = link.route().isAttached();
         if (member != null && routes.isForwarding() && (isUsed || isSilent(link))) {
-            failed(member);
+            visitFailed(member);
         }
         membersVersion = -1;
     }
 
-    void failed(Member member) {
+    @Override
+    public void visitFailed(Member member) {
         failed.put(member.origin(), member.version());
     }
 
     /// A host that loses power closes no connections. When its link ends, it has already been unreachable for
     /// about [#ABSENT_NANOS].
-    void disconnected(Link link) {
+    @Override
+    public void disconnected(Link link) {
         Member member = membership.get(link.origin());
-        boolean hasTimedOut = isSilent(link) && !wasPaused() && link.receivedAt >= resumedAt;
+        boolean hasTimedOut = isSilent(link) && !wasPaused() && link.receivedAt() >= resumedAt;
         if (member != null && hasTimedOut && links.to(link.name()) == null && !membership.isAnnouncedAbsent(member)) {
             announce(member);
         }
     }
 
     private boolean isSilent(Link link) {
-        return context.now() - link.receivedAt >= SILENT_NANOS;
+        return context.now() - link.receivedAt() >= SILENT_NANOS;
     }
 
     private void announce(Member member) {
         membership.publish(new Absence(member.origin(), member.version()));
     }
 
-    /// Call this after each event.
-    void finish(boolean isOpen) {
-        if (isOpen && nextCheck == Context.NEVER) {
+    @Override
+    public void finish(@Nullable Origin self) {
+        if (self != null && nextCheck == Context.NEVER) {
             checkedAt = context.now();
             nextCheck = checkedAt + CHECK_NANOS;
         } else if (context.now() >= nextCheck) {
@@ -103,6 +107,7 @@ final class AnnouncedAbsences {
             membership.verdicts().assume(absent);
             membersVersion = membership.version();
         }
+        membership.verdicts().takeChanged(); // announced absences are not saved
     }
 
     private void check() {
@@ -136,7 +141,8 @@ final class AnnouncedAbsences {
         return context.now() - checkedAt > 2 * CHECK_NANOS;
     }
 
-    List<Member> unreachable() {
+    @Override
+    public List<Member> unreachable() {
         failed.entrySet().removeIf(each -> membership.versionOf(each.getKey()) != each.getValue());
         Set<Origin> tried = new LinkedHashSet<>(failed.keySet());
         tried.addAll(membership.announcedAbsent());
@@ -147,7 +153,13 @@ final class AnnouncedAbsences {
                 .toList();
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return nextCheck;
+    }
+
+    @Override
+    public boolean isInformed() {
+        return true;
     }
 }

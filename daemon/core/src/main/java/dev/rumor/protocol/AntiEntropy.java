@@ -2,7 +2,6 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -23,21 +22,9 @@ import java.util.random.RandomGenerator;
 ///
 /// Two members first compare hashes. Only if the hashes differ do they exchange their version vectors. Records
 /// that may still be on the way to one of the two members do not count as a difference.
-final class AntiEntropy {
-
-    /// How long a record usually takes to reach all members, in addition to the delivery budget.
-    private static final long DELIVERY_MILLIS = 200;
-
-    /// The same in a tree, where a record takes several hops, and a second link finds the late ones.
-    private static final long TREE_DELIVERY_MILLIS = 1_000;
+final class AntiEntropy implements Timed {
 
     private static final long CHANGES_NANOS = Duration.ofMillis(200).toNanos();
-
-    /// When the active members change, the root of a tree commits all logs again within this time.
-    private static final long RECOMMIT_NANOS = Duration.ofSeconds(10).toNanos();
-
-    /// A difference in the receipts or commits can last as long as a member is absent.
-    private static final long SAME_DIFFERENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
     /// When nothing changes, the interval grows up to this factor.
     private static final int MAX_BACKOFF = 8;
@@ -53,6 +40,8 @@ final class AntiEntropy {
     private final Fetcher fetcher;
     private final Routing routes;
     private final Summaries summaries;
+    private final ComparisonByList byList;
+    private final ComparisonBySummary bySummary;
     private long nextRound = Context.NEVER;
 
     /// The logs whose changes were not sent on [Routing#vectorLinks] yet.
@@ -79,9 +68,6 @@ final class AntiEntropy {
 
     private long lastHash;
 
-    /// Whether a link of the tree has begun without a comparison of the commits.
-    private boolean owesCommitComparison;
-
     /// The records that this node lacked when it first compared its records with a complete peer; null before
     /// that.
     private Map<Origin, Long> catchUp;
@@ -94,7 +80,7 @@ final class AntiEntropy {
             Membership membership,
             Fetcher fetcher,
             Routing routes,
-            Summaries summaries) {
+            ReceiptTracker receipts) {
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -102,7 +88,13 @@ final class AntiEntropy {
         this.membership = membership;
         this.fetcher = fetcher;
         this.routes = routes;
-        this.summaries = summaries;
+        this.summaries = new Summaries(context, logs, membership, receipts);
+        this.byList = new ComparisonByList(context, settings, logs, membership);
+        this.bySummary = new ComparisonBySummary(context, membership, routes, summaries, byList);
+    }
+
+    private ComparisonPolicy policy() {
+        return routes.sendsDifferences() ? bySummary : byList;
     }
 
     void start() {
@@ -117,8 +109,9 @@ final class AntiEntropy {
         if (!membership.branches().isEmpty()) {
             sendBranches(link);
         }
-        boolean isEqual = link.hello.entries() == membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS);
-        if (settings.hasConnections() && !isEqual && !link.isDialler) {
+        boolean isEqual =
+                link.hello().entries() == membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS);
+        if (settings.hasConnections() && !isEqual && !link.isDialler()) {
             sendEntries(link); // the peer answers with those that this node lacks
         }
     }
@@ -145,27 +138,17 @@ final class AntiEntropy {
 
     /// Asks the peer which records it has stored.
     void requestVector(Link link) {
-        context.send(link, vector(true));
+        byList.sendVector(link, true);
     }
 
-    /// The two nodes begin to send each other records. In a tree, this happens for each move of a member, so a node
-    /// that has caught up only looks for the differences.
+    /// The two nodes begin to send each other records.
     void start(Link link) {
-        if (!routes.usesCheckpoints()) {
-            sendVector(link);
-            return;
-        }
-        link.awaitsDifferences = routes.forwardLinks().contains(link);
-        if (isCaughtUp()) {
-            owesCommitComparison |= isCommittingAgain();
-            summaries.send(link, isCommittingAgain() ? Message.Subject.VECTOR : Message.Subject.COMMITS, false);
-        } else {
-            requestVector(link);
-        }
+        policy().start(link, isCaughtUp());
     }
 
-    private void sendVector(Link link) {
-        context.send(link, vector(false));
+    /// See [ComparisonPolicy#needsCompleteVector].
+    boolean needsCompleteVector() {
+        return policy().needsCompleteVector();
     }
 
     /// This node has stored more records, or has lost some.
@@ -191,27 +174,12 @@ final class AntiEntropy {
     }
 
     private void sendEntries(Link link) {
-        if (context.now() < link.nextEntries) {
+        if (!link.comparison().maySendMemberList(context.now())) {
             return; // the peer has not answered yet
         }
-        link.nextEntries = context.now() + settings.gossip().interval().toNanos();
-        Member peer = membership.get(link.origin());
-        if (routes.usesCheckpoints() && peer != null && peer.isActive()) {
-            summaries.send(link, Message.Subject.MEMBERS, true);
-        } else {
-            context.send(link, new Message.Entries(membership.entries(), true));
-        }
-    }
-
-    private Message.Vector vector(boolean isAnswerRequired) {
-        List<Message.Stored> stored = new ArrayList<>();
-        for (OriginLog log : logs.all()) {
-            if (log.isInVector()) {
-                stored.add(log.toStored());
-            }
-        }
-        Member own = membership.get(settings.name());
-        return new Message.Vector(stored, true, isAnswerRequired, own != null && own.isActive());
+        link.comparison()
+                .memberListSent(context.now(), settings.gossip().interval().toNanos());
+        policy().compareMembers(link);
     }
 
     // --- rounds
@@ -228,17 +196,15 @@ final class AntiEntropy {
         return settings.hasConnections() ? 0 : settings.deliveryBudget().toNanos() * 2 / 3;
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= nextChanges) {
             sendChanges();
         }
         if (context.now() < nextRound) {
             return;
         }
-        if (owesCommitComparison && routes.usesCheckpoints() && !isCommittingAgain()) {
-            owesCommitComparison = false;
-            routes.forwardLinks().forEach(link -> summaries.send(link, Message.Subject.COMMITS, false));
-        }
+        policy().roundStarted();
         long hash = logs.vectorHash(Long.MAX_VALUE);
         boolean isQuiet = hash == lastHash || !settings.hasConnections();
         int growth = settings.hasConnections() || hasMissedRecords ? 2 : 4;
@@ -280,11 +246,11 @@ final class AntiEntropy {
     void compare(Link link) {
         boolean isComplete = !settings.hasConnections() && backoff == MAX_BACKOFF;
         long newest = context.wallMillis()
-                - (routes.usesCheckpoints() ? TREE_DELIVERY_MILLIS : DELIVERY_MILLIS)
+                - policy().deliveryMillis()
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
-        // Older releases count an equal hash as a receipt. A different one makes the peer ask for the details.
-        boolean isUnconfirmed = !routes.usesCheckpoints() && logs.hasUnconfirmedRecords(membership.activeHash());
+        // A different hash makes the peer ask for the details.
+        boolean isUnconfirmed = policy().wouldDigestConfirmTooMuch();
         long vector = logs.vectorHash(cutoff) + (isUnconfirmed ? UNCONFIRMED : 0);
         context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));
     }
@@ -299,12 +265,7 @@ final class AntiEntropy {
 
     /// After a quiet time, all members know the same commits, unless an announcement was lost.
     private long commitHash() {
-        return backoff < MAX_BACKOFF || isCommittingAgain() ? 0 : logs.commitHash(membership.activeHash());
-    }
-
-    /// The commits of all logs then differ between the members for a moment.
-    private boolean isCommittingAgain() {
-        return routes.usesCheckpoints() && context.now() < membership.activeChangedAt() + RECOMMIT_NANOS;
+        return backoff < MAX_BACKOFF || policy().isCommittingAgain() ? 0 : logs.commitHash(membership.activeHash());
     }
 
     /// Returns whether the peer has stored the same records as this node.
@@ -328,19 +289,13 @@ final class AntiEntropy {
                 Hash.combine(commits, membership.version()));
         boolean isKnown = settings.hasConnections()
                 && hasSameRecords
-                && compared == link.comparedHash
-                && context.now() < link.comparedUntil;
+                && link.comparison().isDifferenceKnown(compared, context.now());
         if (((!isEqual || isCommitLost) && !isKnown || !isCaughtUp()) && context.now() >= nextRequest) {
-            link.comparedHash = compared;
-            link.comparedUntil = context.now() + SAME_DIFFERENCE_NANOS;
+            link.comparison().differenceExamined(compared, context.now());
             // After a partition, all members of a tree differ, and the first answer usually contains everything.
             nextRequest = context.now()
                     + (routes.isForwarding() ? settings.gossip().interval().toNanos() : 0);
-            if (routes.usesCheckpoints() && isCaughtUp()) {
-                summaries.send(link, isCommitLost ? Message.Subject.COMMITS : Message.Subject.VECTOR, true);
-            } else {
-                requestVector(link);
-            }
+            policy().compareLogs(link, isCommitLost, isCaughtUp());
         }
         return digest.vector() == logs.vectorHash(Long.MAX_VALUE);
     }
@@ -375,6 +330,7 @@ final class AntiEntropy {
     void received(Link link, Message.Vector vector) {
         Map<Origin, Long> missing = new LinkedHashMap<>();
         List<Message.Stored> closed = new ArrayList<>();
+        boolean wereMissed = link.comparison().vectorArrived();
         for (Message.Stored each : vector.stored()) {
             OriginLog log = logs.get(each.origin());
             if (log == null || log.received().number() < each.upTo().number()) {
@@ -383,18 +339,18 @@ final class AntiEntropy {
                 closed.add(log.toStored());
             }
             fetcher.offered(link, each);
-            if (link.awaitsDifferences) {
+            if (wereMissed) {
                 fetcher.missed(each.origin());
             }
         }
-        link.awaitsDifferences = false;
+
         if (!closed.isEmpty()) {
             // The peer was removed before it had received all records of these logs, and has returned.
             context.send(link, new Message.Vector(closed, false, false, false));
         }
         if (vector.isAnswerRequired()) {
             equalBackoff = vector.isComplete() ? 1 : equalBackoff;
-            sendVector(link);
+            byList.sendVector(link, false);
         }
         // The vector can be older than the news that the peer has become active.
         boolean hasAll = vector.isActive() || membership.activeMembers() == 0 || !settings.hasConnections();
@@ -414,7 +370,8 @@ final class AntiEntropy {
         return catchUp != null && catchUp.isEmpty();
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return Math.min(nextRound, nextChanges);
     }
 }

@@ -27,16 +27,16 @@ final class Branches {
     private final Directory directory;
     private final Logs logs;
     private final Membership membership;
-    private final QuorumWaits waits;
+    private final ReceiptTracker receipts;
     private final Map<Origin, Long> comparedAt = new LinkedHashMap<>();
     private final Set<Branch> applied = new LinkedHashSet<>();
 
-    Branches(Context context, Directory directory, Logs logs, Membership membership, QuorumWaits waits) {
+    Branches(Context context, Directory directory, Logs logs, Membership membership, ReceiptTracker receipts) {
         this.context = context;
         this.directory = directory;
         this.logs = logs;
         this.membership = membership;
-        this.waits = waits;
+        this.receipts = receipts;
     }
 
     /// The peer has other records than this node at the same position.
@@ -45,7 +45,7 @@ final class Branches {
         Long before = comparedAt.get(origin);
         if (log != null && (before == null || context.now() >= before + INTERVAL_NANOS)) {
             comparedAt.put(origin, context.now());
-            context.send(link, new Message.History(origin, log.positions.newest(MAX_POSITIONS), log.skipped()));
+            context.send(link, new Message.History(origin, log.newest(MAX_POSITIONS), log.skipped()));
         }
     }
 
@@ -54,11 +54,11 @@ final class Branches {
         if (log == null || history.positions().isEmpty()) {
             return;
         }
-        Position begin = log.positions.begin();
+        Position begin = log.begin();
         Position common = begin;
         Position theirs = null;
         for (Position each : history.positions()) {
-            if (log.positions.contains(each)) {
+            if (log.contains(each)) {
                 common = each;
                 theirs = null;
             } else if (theirs == null && each.number() >= begin.number() && !isInside(each, log.skipped())) {
@@ -68,12 +68,12 @@ final class Branches {
         // If the logs differ already where this one begins, the records that follow there belong to this branch.
         boolean isBeginShared = begin.number() < history.positions().getFirst().number()
                 || history.positions().contains(begin);
-        Position ours = isBeginShared ? log.positions.after(common.number()) : begin;
+        Position ours = isBeginShared ? log.after(common.number()) : begin;
         while (ours != null && isInside(ours, history.skipped())) {
-            ours = log.positions.after(ours.number()); // the peer cannot compare records that it lacks
+            ours = log.after(ours.number()); // the peer cannot compare records that it lacks
         }
         if (ours != null && theirs != null) {
-            membership.publish(new Branch(log.origin, isFirst(ours, theirs) ? theirs : ours));
+            membership.publish(new Branch(log.origin(), isFirst(ours, theirs) ? theirs : ours));
         }
     }
 
@@ -99,12 +99,12 @@ final class Branches {
 
     private void apply(Branch branch) {
         OriginLog log = logs.get(branch.origin());
-        if (log != null && log.ownWrites > 0 && !applied.contains(branch)) {
+        if (log != null && log.hasOwnWrites() && !applied.contains(branch)) {
             logs.reserve(branch.target());
         } else if (applied.add(branch)) {
             OriginLog moved = logs.move(branch);
             if (moved != null) {
-                waits.moved(log, moved);
+                receipts.moved(log, moved);
                 applyAgain(branch);
             }
             if (directory.isOwn(branch.origin())) {

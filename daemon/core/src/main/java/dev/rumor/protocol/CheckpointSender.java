@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /// A member names each log that it cannot confirm, with an ordinary receipt. One damaged or pending log therefore
 /// delays no other one.
 @NullMarked
-final class CheckpointSender {
+final class CheckpointSender implements Timed {
 
     /// The time for the disk to store the newest records, and for the confirmations of the other children to arrive.
     private static final long BATCH_NANOS = Duration.ofMillis(50).toNanos();
@@ -75,8 +75,8 @@ final class CheckpointSender {
 
     /// This node has stored more records of this log, or has lost some.
     void stored(OriginLog log) {
-        Mark mark = checkpoints.mark(log.origin);
-        if (mark != null && (excepted.contains(log.origin) || !hasStored(mark))) {
+        Mark mark = checkpoints.mark(log.origin());
+        if (mark != null && (excepted.contains(log.origin()) || !hasStored(mark))) {
             schedule(RETRY_NANOS);
         }
     }
@@ -90,8 +90,8 @@ final class CheckpointSender {
         OriginLog log = logs.get(mark.origin());
         return log != null
                 && log.confirmed().number() >= mark.upTo().number()
-                && log.positions.contains(mark.upTo())
-                && log.memberGaps.own().upTo() <= mark.gapsUpTo();
+                && log.contains(mark.upTo())
+                && log.memberGaps().own().upTo() <= mark.gapsUpTo();
     }
 
     private void confirm() {
@@ -143,7 +143,8 @@ final class CheckpointSender {
         sendAt = Context.NEVER;
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= confirmAt) {
             confirm();
         }
@@ -152,7 +153,8 @@ final class CheckpointSender {
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return Math.min(confirmAt, sendAt);
     }
 }

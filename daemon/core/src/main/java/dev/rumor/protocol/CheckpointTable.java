@@ -161,20 +161,20 @@ final class CheckpointTable {
 
     /// The number up to which this confirmation covers the log, or 0.
     long upTo(Confirmed statement, OriginLog log) {
-        List<Step> list = statement.id == 0 ? null : steps.get(log.origin);
-        if (list == null || statement.exceptions.contains(log.origin)) {
+        List<Step> list = statement.id == 0 ? null : steps.get(log.origin());
+        if (list == null || statement.exceptions.contains(log.origin())) {
             return 0;
         }
         Position upTo = Position.START;
         for (Step step : list) {
             upTo = step.id <= statement.id ? step.mark.upTo() : upTo;
         }
-        return log.positions.contains(upTo) ? upTo.number() : 0;
+        return log.contains(upTo) ? upTo.number() : 0;
     }
 
     /// Whether the member has confirmed this record, and has no gap in its place.
     boolean hasStored(Origin member, OriginLog log, long number) {
-        List<Step> list = steps.get(log.origin);
+        List<Step> list = steps.get(log.origin());
         return list != null && number > list.getLast().mark.gapsUpTo() && number <= upTo(of(member), log);
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Each node has a copy of the vector of its parent. A new child gets all of it, and afterwards only the changes. Each
 /// message asks the whole subtree to confirm again, which replaces the receipts that a failed link has lost.
 @NullMarked
-final class Checkpoints {
+final class Checkpoints implements Timed {
 
     private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -52,6 +53,7 @@ final class Checkpoints {
     private final RandomGenerator random;
     private final Logs logs;
     private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
     private final Paths paths;
     private final CheckpointTable table;
 
@@ -73,11 +75,18 @@ final class Checkpoints {
     private long issuedAt;
 
     Checkpoints(
-            Context context, RandomGenerator random, Logs logs, Routing routes, Paths paths, CheckpointTable table) {
+            Context context,
+            RandomGenerator random,
+            Logs logs,
+            Routing routes,
+            Supplier<ReceiptPolicy> policy,
+            Paths paths,
+            CheckpointTable table) {
         this.context = context;
         this.random = random;
         this.logs = logs;
         this.routes = routes;
+        this.policy = policy;
         this.paths = paths;
         this.table = table;
     }
@@ -95,7 +104,7 @@ final class Checkpoints {
     }
 
     private void followTree() {
-        if (!routes.usesCheckpoints()) {
+        if (!policy.get().hasCheckpoints()) {
             become(Role.NONE);
             return;
         }
@@ -138,10 +147,10 @@ final class Checkpoints {
         List<Mark> current = new ArrayList<>();
         for (OriginLog log : logs.all()) {
             long end = log.received().number();
-            if (end > 0 && end != log.closedAt) {
-                long gaps = Math.min(
-                        log.memberGaps.skippedByAny(), log.positions.begin().number());
-                current.add(new Mark(log.origin, log.received(), gaps));
+            if (end > 0 && end != log.commits().closedAt()) {
+                long gaps =
+                        Math.min(log.memberGaps().skippedByAny(), log.begin().number());
+                current.add(new Mark(log.origin(), log.received(), gaps));
             }
         }
         if (!table.isEmpty()
@@ -172,7 +181,7 @@ final class Checkpoints {
         if (role != Role.ROOT || children.isEmpty()) {
             return Long.MIN_VALUE;
         }
-        Mark mark = marks.get(log.origin);
+        Mark mark = marks.get(log.origin());
         if (!table.isEmpty() && mark != null && mark.upTo().number() >= number) {
             return issuedAt + ROUND_NANOS;
         }
@@ -269,7 +278,8 @@ final class Checkpoints {
         return marks.get(origin);
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return Math.min(nextScan, sendAt);
     }
 }

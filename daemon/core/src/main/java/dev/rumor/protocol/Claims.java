@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// this node. Routes lead to members, not to processes, so a node without a link to the receiver sends a claim to
 /// all peers.
 @NullMarked
-final class Claims {
+final class Claims implements Timed {
 
     /// Twice the longest pause after which a host dials again.
     private static final long REMEMBER_NANOS = Duration.ofMinutes(1).toNanos();
@@ -75,14 +75,14 @@ final class Claims {
             flood(source, claim);
         }
         context.send(receivers, claim);
-        receivers.stream().filter(link -> !link.isAccepted).forEach(link -> links.answered(link, claim));
+        receivers.stream().filter(link -> !link.isAccepted()).forEach(link -> links.answered(link, claim));
     }
 
     private void flood(@Nullable Link source, Claim claim) {
         if (forwarded.add((claim.statement("") + claim.signature()).hashCode())) {
             context.send(
                     links.all().stream()
-                            .filter(link -> link != source && link.hello.claim() != null)
+                            .filter(link -> link != source && link.hello().claim() != null)
                             .toList(),
                     claim);
         }
@@ -93,7 +93,7 @@ final class Claims {
 
     /// Two copies can have joined on two sides of a partition, and have no peer in common. Call this after each event.
     void finish() {
-        if (identity.usesClaims
+        if (identity.usesClaims()
                 && context.now() >= nextOwnClaim
                 && !links.all().isEmpty()
                 && presence.takeContested()) {
@@ -120,7 +120,7 @@ final class Claims {
 
     /// A duplicate can return with a new identity, or after a takeover.
     void linked(Link link) {
-        Claim claim = link.hello.claim();
+        Claim claim = link.hello().claim();
         if (claim != null
                 && duplicates
                         .keySet()
@@ -130,7 +130,13 @@ final class Claims {
     }
 
     /// Needs no alarm, because [Presence] has one every few seconds.
-    void expired() {
+    @Override
+    public long alarm() {
+        return Context.NEVER;
+    }
+
+    @Override
+    public void expired() {
         if (duplicates.values().removeIf(end -> context.now() >= end)) {
             publish();
         }

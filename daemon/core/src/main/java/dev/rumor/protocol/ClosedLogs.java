@@ -63,18 +63,18 @@ final class ClosedLogs {
         Set<Origin> old = new LinkedHashSet<>(membership.removedBeforeNewest(REMOVALS_WITH_RECORDS));
         Set<Origin> expired = new LinkedHashSet<>();
         for (OriginLog log : List.copyOf(logs.all())) {
-            Origin writer = membership.writerOf(log.origin);
+            Origin writer = membership.writerOf(log.origin());
             if (writer != null) {
-                if (orphans.remove(log.origin) != null) {
-                    logs.reopen(log.origin);
+                if (orphans.remove(log.origin()) != null) {
+                    logs.reopen(log.origin());
                 }
                 closeIfRemoved(log);
             } else if (!old.isEmpty()) { // a short list has not dropped any removal
                 closeOrphan(log);
             }
-            Orphan orphan = orphans.get(log.origin);
+            Orphan orphan = orphans.get(log.origin());
             if (old.contains(writer) || orphan != null && context.now() - orphan.foundAt >= ENTRY_NANOS) {
-                expired.add(log.origin);
+                expired.add(log.origin());
             }
         }
         retention.expire(expired);
@@ -83,10 +83,10 @@ final class ClosedLogs {
     /// Closes the log of a removed member after its records were trimmed. Otherwise, the version vectors would
     /// grow with each container that was ever a member.
     private void closeIfRemoved(OriginLog log) {
-        Removal removal = membership.removal(log.origin);
+        Removal removal = membership.removal(log.origin());
         if (removal != null) {
             long end = log.received().number();
-            if (end > removal.storedUpTo() && log.isEmpty() && log.committedBy(membership.activeHash()) >= end) {
+            if (end > removal.storedUpTo() && log.isEmpty() && log.commits().upToFor(membership.activeHash()) >= end) {
                 removal = removal.withStoredUpTo(end);
                 membership.publish(removal);
             }
@@ -96,24 +96,26 @@ final class ClosedLogs {
 
     /// Without a removal, each member closes the log itself when all active members have stored it.
     private void closeOrphan(OriginLog log) {
-        if (isClosedAndEmpty(log) && !orphans.containsKey(log.origin)) {
+        if (isClosedAndEmpty(log) && !orphans.containsKey(log.origin())) {
             logs.forget(log); // its removal has closed it on all members
             return;
         }
-        Orphan orphan = orphans.computeIfAbsent(log.origin, any -> new Orphan(context.now()));
+        Orphan orphan = orphans.computeIfAbsent(log.origin(), any -> new Orphan(context.now()));
         long end = log.received().number();
-        if (end > log.closedAt && log.committedBy(membership.activeHash()) >= end) {
+        if (end > log.commits().closedAt() && log.commits().upToFor(membership.activeHash()) >= end) {
             logs.close(log, end);
         }
         if (!isClosedAndEmpty(log)) {
             orphan.neededAt = context.now();
         } else if (context.now() - orphan.neededAt >= EMPTY_NANOS) {
-            orphans.remove(log.origin);
+            orphans.remove(log.origin());
             logs.forget(log);
         }
     }
 
     private static boolean isClosedAndEmpty(OriginLog log) {
-        return log.closedAt > 0 && log.closedAt >= log.received().number() && log.isEmpty();
+        return log.commits().closedAt() > 0
+                && log.commits().closedAt() >= log.received().number()
+                && log.isEmpty();
     }
 }

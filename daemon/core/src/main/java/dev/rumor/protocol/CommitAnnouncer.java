@@ -10,16 +10,12 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Announces which records all members have stored, and which a majority has stored.
 @NullMarked
-final class CommitAnnouncer {
-
-    private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
-
-    private static final long ROOT_NANOS = Duration.ofSeconds(2).toNanos();
-    private static final long FORWARD_NANOS = Duration.ofMillis(100).toNanos();
+final class CommitAnnouncer implements Timed {
 
     /// Each level of a tree adds its delay, and the logs are still full when a flood ends.
     private static final long AFTER_FLOOD_NANOS = Duration.ofMillis(500).toNanos();
@@ -28,6 +24,8 @@ final class CommitAnnouncer {
     private final Directory directory;
     private final Logs logs;
     private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
+    private final OriginLinks originLinks;
     private final Relay relay;
 
     /// The logs whose commits were not announced yet.
@@ -50,12 +48,21 @@ final class CommitAnnouncer {
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
     private final Set<OriginLog> awaited = new LinkedHashSet<>();
 
-    CommitAnnouncer(Context context, Directory directory, Logs logs, Routing routes, Relay relay) {
+    CommitAnnouncer(
+            Context context,
+            Directory directory,
+            Logs logs,
+            Routing routes,
+            Supplier<ReceiptPolicy> policy,
+            OriginLinks originLinks,
+            Relay relay) {
         this.relay = relay;
         this.context = context;
         this.directory = directory;
         this.logs = logs;
         this.routes = routes;
+        this.policy = policy;
+        this.originLinks = originLinks;
     }
 
     /// All active members have stored more records of this log.
@@ -73,27 +80,24 @@ final class CommitAnnouncer {
         }
         bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
+        long delay = policy.get().commitDelayNanos(log);
         boolean followsFlood = isForwarding && context.now() < floodUntil;
-        announceAt = Math.min(
-                announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay(log)) : delay(log)));
-        if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {
+        announceAt = Math.min(announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay) : delay));
+        Link link = log.demand().isUrgent() ? originLinks.towards(log) : null;
+        if (link != null && receivers.contains(link)) {
             awaited.add(log);
         }
-    }
-
-    /// Checkpoints collect the receipts already, and the levels below the root would only add to its delay.
-    /// A commit for which a client waits has passed the root early, so it is collected here.
-    private long delay(OriginLog log) {
-        if (!routes.usesCheckpoints()) {
-            return COMMIT_NANOS;
-        }
-        return routes.parent() == null || log.isRecentlyUrgent(context.now()) ? ROOT_NANOS : FORWARD_NANOS;
     }
 
     /// Sends the commits that clients wait for, and shortens the delay of the others in a flood. Called after each
     /// event.
     void finish() {
-        awaited.forEach(log -> context.send(log.linkToOrigin, new Message.Commits(commits(log))));
+        for (OriginLog log : awaited) {
+            Link link = originLinks.towards(log);
+            if (link != null) {
+                context.send(link, new Message.Commits(commits(log)));
+            }
+        }
         awaited.clear();
         boolean isForwarding = routes.isForwarding();
         boolean isFilling =
@@ -120,7 +124,7 @@ final class CommitAnnouncer {
     /// The commits of the log of this node, if it is one of these.
     List<Commit> ownCommits(List<Origin> origins) {
         OriginLog log = logs.get(directory.origin());
-        return log != null && origins.contains(log.origin) ? commits(log) : List.of();
+        return log != null && origins.contains(log.origin()) ? commits(log) : List.of();
     }
 
     /// The peer can lack committed records if its disk was restored from a backup. It does not know yet that the
@@ -132,8 +136,8 @@ final class CommitAnnouncer {
             if (log != null
                     && canAnnounce(log)
                     && each.committed().number() < each.upTo().number()
-                    && each.upTo().number() < log.committed
-                    && log.positions.contains(each.upTo())) {
+                    && each.upTo().number() < log.commits().upTo()
+                    && log.contains(each.upTo())) {
                 commits.add(complete(log, each.upTo()));
             }
         }
@@ -157,7 +161,7 @@ final class CommitAnnouncer {
     }
 
     private boolean canAnnounce(OriginLog log) {
-        return routes.trustsForwardedReceipts() || directory.isOwn(log.origin);
+        return routes.trustsForwardedReceipts() || directory.isOwn(log.origin());
     }
 
     private static List<Commit> commits(OriginLog log) {
@@ -168,27 +172,41 @@ final class CommitAnnouncer {
     }
 
     private static void addIncomplete(OriginLog log, List<Commit> commits) {
-        if (log.majority > log.committed) {
-            Position majority = log.positionAt(log.majority);
-            commits.add(new Commit(log.origin, majority, log.majorityMembers, 0, false, log.memberGaps.skippedByAny()));
+        if (log.commits().majority() > log.commits().upTo()) {
+            Position majority = log.positionAt(log.commits().majority());
+            commits.add(new Commit(
+                    log.origin(),
+                    majority,
+                    log.commits().majorityMembers(),
+                    0,
+                    false,
+                    log.memberGaps().skippedByAny()));
         }
-        if (log.withoutSmall != null && log.withoutSmall.upTo().number() > log.committed) {
-            commits.add(log.withoutSmall);
+        Commit withoutSmall = log.commits().withoutSmall();
+        if (withoutSmall != null && withoutSmall.upTo().number() > log.commits().upTo()) {
+            commits.add(withoutSmall);
         }
     }
 
     private static Commit complete(OriginLog log, Position upTo) {
         return new Commit(
-                log.origin, upTo, log.committedMembers, log.committedHash, true, log.memberGaps.skippedByAny());
+                log.origin(),
+                upTo,
+                log.commits().members(),
+                log.commits().activeHash(),
+                true,
+                log.memberGaps().skippedByAny());
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= announceAt) {
             announce();
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return announceAt;
     }
 }

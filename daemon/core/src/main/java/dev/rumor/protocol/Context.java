@@ -8,6 +8,15 @@ import java.util.List;
 /// The event that the node is handling: its time, and the effects that it has caused so far.
 final class Context implements Clock {
 
+    /// The peer of a link.
+    public interface Recipient {
+
+        long id();
+
+        /// Empty until the peer has identified itself.
+        String name();
+    }
+
     /// No time is later than this one.
     static final long NEVER = Long.MAX_VALUE;
 
@@ -67,13 +76,13 @@ final class Context implements Clock {
         effects.add(effect);
     }
 
-    void send(Link link, Message message) {
-        effects.add(new Effect.Send(List.of(link.id), message));
+    void send(Recipient link, Message message) {
+        effects.add(new Effect.Send(List.of(link.id()), message));
     }
 
-    void send(List<Link> links, Message message) {
+    void send(List<? extends Recipient> links, Message message) {
         if (!links.isEmpty()) {
-            effects.add(new Effect.Send(links.stream().map(link -> link.id).toList(), message));
+            effects.add(new Effect.Send(links.stream().map(Recipient::id).toList(), message));
         }
     }
 
@@ -86,7 +95,7 @@ final class Context implements Clock {
     }
 
     /// Warns about the first statement of a message that this node does not believe.
-    void refuse(Effect.Warn.Kind kind, Link link, String text) {
+    void refuse(Effect.Warn.Kind kind, Recipient link, String text) {
         if (!hasRefused) {
             hasRefused = true;
             warn(kind, "refused from '" + link.name() + "' " + text);

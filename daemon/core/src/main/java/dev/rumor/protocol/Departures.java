@@ -13,7 +13,7 @@ import java.util.TreeSet;
 ///
 /// Before this node leaves, it accepts no more records and waits until all connected members have stored its
 /// records. Then it publishes its removal, and waits until the peers know about it.
-final class Departures {
+final class Departures implements Timed {
 
     private static final long QUERY_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -107,8 +107,8 @@ final class Departures {
         }
         if (required.isEmpty()) {
             logs.all().stream()
-                    .filter(log -> log.received().number() != log.closedAt)
-                    .forEach(log -> required.put(log.origin, log.received().number()));
+                    .filter(log -> log.received().number() != log.commits().closedAt())
+                    .forEach(log -> required.put(log.origin(), log.received().number()));
         } else if (requireLogsOfFormerMembers()) {
             query();
             return;
@@ -127,10 +127,10 @@ final class Departures {
         boolean hasMore = false;
         for (OriginLog log : logs.all()) {
             long end = log.received().number();
-            if (membership.get(log.origin) == null
-                    && end != log.closedAt
-                    && end > required.getOrDefault(log.origin, 0L)) {
-                required.put(log.origin, end);
+            if (membership.get(log.origin()) == null
+                    && end != log.commits().closedAt()
+                    && end > required.getOrDefault(log.origin(), 0L)) {
+                required.put(log.origin(), end);
                 hasMore = true;
             }
         }
@@ -206,7 +206,8 @@ final class Departures {
         context.add(new Effect.Reject(request, "this node remains a member: " + reason, Kind.NOT_READY));
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= deadline) {
             if (state == State.LEAVING) {
                 complete();
@@ -225,7 +226,8 @@ final class Departures {
         return publisher.isIdle() ? "it is not connected to another member" : "its last records are not written yet";
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return Math.min(deadline, nextQuery);
     }
 }

@@ -1,7 +1,6 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.message.Message.TreeLink;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -111,18 +110,17 @@ final class Dials {
             }
         }
         for (Link link : List.copyOf(links.all())) {
-            if (!link.isDialler || isUsed(link)) {
-                link.usedAt = context.now();
-            } else if (context.now() >= link.usedAt + VISIT_NANOS && !isVisiting(link.name())) {
+            if (!link.isDialler() || isUsed(link)) {
+                link.route().used(context.now());
+            } else if (context.now() >= link.route().usedAt() + VISIT_NANOS && !isVisiting(link.name())) {
                 links.close(link, "this node does not need the connection any more");
             }
         }
     }
 
     private boolean isUsed(Link link) {
-        return link.up != TreeLink.NONE
-                || link.down != TreeLink.NONE
-                || !link.cursors.isEmpty()
+        return link.route().isAttached()
+                || !link.progress().isComplete()
                 || membership.removal(link.origin()) != null // see DisputedRemovals
                 || watched.contains(link.name())
                 || uplinks.contains(link.name());

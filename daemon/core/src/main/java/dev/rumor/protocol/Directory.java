@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// A start asks the first peers what they know about the directory, for at most two seconds. The directory gets
 /// a new tag if it is empty, if it was removed from the cluster, or if peers have records that it has lost.
 /// Otherwise it continues its old log. Therefore no record number is ever used twice.
-final class Directory {
+final class Directory implements Timed {
 
     /// The numbers after this time remain for records, even if the wall clock is wrong.
     private static final long MAX_MILLIS =
@@ -171,13 +171,15 @@ final class Directory {
         return Math.max(last.number() + 1, millis << Position.CLOCK_SHIFT);
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= alarm()) {
             open();
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return state == State.QUERYING ? queryDeadline : Context.NEVER;
     }
 

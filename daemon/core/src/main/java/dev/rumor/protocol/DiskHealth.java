@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Notices a log that hangs, and states [Details#DISK] and [Details#BEHIND]. An entry reaches the peers without the
 /// disk.
 @NullMarked
-final class DiskHealth {
+final class DiskHealth implements Timed {
 
     private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -91,7 +91,8 @@ final class DiskHealth {
         }
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() < nextCheck) {
             return;
         }
@@ -135,7 +136,7 @@ final class DiskHealth {
 
     private long lastOwnRecord() {
         return logs.all().stream()
-                .filter(each -> directory.isOwn(each.origin))
+                .filter(each -> directory.isOwn(each.origin()))
                 .mapToLong(each -> each.stored().number())
                 .max()
                 .orElse(0);
@@ -169,7 +170,8 @@ final class DiskHealth {
                 : new Rejection(log.fault() == DiskFault.FULL ? Kind.FULL : Kind.NOT_READY, log.reason());
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return nextCheck;
     }
 }

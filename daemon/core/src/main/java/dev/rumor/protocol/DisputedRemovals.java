@@ -40,7 +40,7 @@ record DisputedRemovals(
         if (direct == null) {
             links.seek(member);
             relay.sendThrough(link, origin, Statements.of(new Removed(origin, removal.removedMillis())));
-        } else if (direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS) {
+        } else if (direct.isTo(origin) && context.now() >= direct.connectedAt() + RETURN_NANOS) {
             if (direct != link || !askForWitnesses(direct, member)) {
                 undo(origin);
             }

@@ -80,7 +80,7 @@ final class EntryVerifier {
     }
 
     void verify(Link link, Message.Entries message, Consumer<Entry> merge) {
-        if (message.isComplete() && link.isDialler && membership.isNew()) {
+        if (message.isComplete() && link.isDialler() && membership.isNew()) {
             message.entries().forEach(merge); // a new node has to believe its seed
             return;
         }
@@ -249,7 +249,7 @@ final class EntryVerifier {
         long upTo = removal.storedUpTo();
         boolean isStored = upTo <= (known == null ? 0 : known.storedUpTo())
                 || routes.trustsForwardedReceipts()
-                || log != null && upTo <= log.committed
+                || log != null && upTo <= log.commits().upTo()
                 || witnesses.areMajority(link, "stored " + origin + " " + upTo, origin.name());
         Member member = membership.get(origin);
         Proof proof = member == null

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 ///
 /// Most records arrive without a request. If a peer has records that this node lacks, the fetcher therefore
 /// waits for a moment before it requests them. If no member has the records any more, it skips them.
-final class Fetcher {
+final class Fetcher implements Timed {
 
     /// How long records can take to arrive without a request.
     private static final long PATIENCE_NANOS = Duration.ofMillis(200).toNanos();
@@ -191,7 +191,7 @@ final class Fetcher {
         if (log != null
                 && !log.damaged().isEmpty()
                 && upTo.number() > log.damaged().getFirst().after().number()
-                && log.positions.contains(upTo)) {
+                && log.contains(upTo)) {
             offered(link, new Key(origin, true), upTo.number(), false);
         }
     }
@@ -268,7 +268,7 @@ final class Fetcher {
             return;
         }
         Gap next = log.damaged().getFirst();
-        Request request = request(new Key(log.origin, true), next.upTo().number(), PATIENCE_NANOS);
+        Request request = request(new Key(log.origin(), true), next.upTo().number(), PATIENCE_NANOS);
         if (request != null && request.after != null && !request.after.equals(next.after())) {
             request.moveTo(next.after());
             retryNow(request);
@@ -317,7 +317,7 @@ final class Fetcher {
     /// Whether the peer has the records of the first damaged range of this log. Its log contains a position that
     /// follows them, so they are not those of another continuation.
     boolean canRepair(Link link, OriginLog log) {
-        Request request = log == null || log.damaged().isEmpty() ? null : requests.get(new Key(log.origin, true));
+        Request request = log == null || log.damaged().isEmpty() ? null : requests.get(new Key(log.origin(), true));
         if (request == null) {
             return false;
         }
@@ -483,7 +483,8 @@ final class Fetcher {
 
     // --- requests
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() < alarm) {
             return;
         }
@@ -561,13 +562,13 @@ final class Fetcher {
     private boolean isOnTheWay(Key key, Request request, Link source) {
         long waited = context.now() - request.waitingSince;
         if (request.source != null) {
-            return waited < MAX_TRANSFER_NANOS && context.now() - request.source.partAt < PART_NANOS;
+            return waited < MAX_TRANSFER_NANOS && context.now() - request.source.partAt() < PART_NANOS;
         }
         boolean isExpected = isPushEnabled && !key.isRepair() && !request.wasPassed && request.refusals.isEmpty();
         long patience = zones.isBusy() ? MAX_TRANSFER_NANOS : ZoneTransfers.PATIENCE_NANOS;
         // Nobody collects the records that this node has missed before the link existed.
         boolean isCollected = waited < collectNanos
-                && source.connectedAt + collectNanos <= request.waitingSince
+                && source.connectedAt() + collectNanos <= request.waitingSince
                 && !routes.isForwarding()
                 && routes.receives(key.origin());
         return isExpected && (isCollected || waited < patience && zones.crossesZones(source));
@@ -701,7 +702,8 @@ final class Fetcher {
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return alarm;
     }
 }

@@ -51,7 +51,8 @@ final class FleetStart {
 
     private long findEnd() {
         long now = context.now();
-        if (!paths.isSupported() || now < begin + QUICK_NANOS && 2 * paths.reachable() > membership.memberCount()) {
+        if (!paths.rules().hasDetours()
+                || now < begin + QUICK_NANOS && 2 * paths.reachable() > membership.memberCount()) {
             return now;
         }
         if (paths.reachable() > mostReached) {

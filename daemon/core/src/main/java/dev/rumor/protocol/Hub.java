@@ -73,7 +73,7 @@ final class Hub {
     Link link() {
         Link lowest = null;
         for (Link link : links.all()) {
-            if (precedes.test(link, lowest) && !isSilent(link) && link.subscribed == null) {
+            if (precedes.test(link, lowest) && !isSilent(link) && link.route().peerSubscription() == null) {
                 lowest = link;
             }
         }
@@ -82,7 +82,7 @@ final class Hub {
 
     /// Whether the peer has not reacted to records, or to a ping.
     private boolean isSilent(Link link) {
-        return link.unansweredSince != Context.NEVER && context.now() >= link.unansweredSince + 2 * budget;
+        return link.unansweredSince() != Context.NEVER && context.now() >= link.unansweredSince() + 2 * budget;
     }
 
     /// How long this node collects records before it sends them. The hub sends once per period, and the members
@@ -95,8 +95,7 @@ final class Hub {
             return link == null ? period : 0;
         }
         if (link != null) {
-            boolean isKnown = link.periodStart != Context.NEVER;
-            return isKnown ? Math.floorMod(link.periodStart - lead - context.now(), period) : 0;
+            return link.hubPeriod().untilNext(context.now() + lead, period);
         }
         if (context.now() >= nextSending) {
             canBeLate = lastSending != Context.NEVER;
@@ -118,30 +117,23 @@ final class Hub {
         return period - elapsed % period;
     }
 
-    /// The hub can send more than once per period, if some records reach it too late. All members then use the
-    /// time after the longest pause, so that they agree again.
     void recordsArrived(Link link) {
-        long pause = context.now() - link.recordsAt;
-        link.recordsAt = context.now();
-        boolean isLongest = pause > Math.min(link.pause, period / 2);
-        if (link.periodStart == Context.NEVER || context.now() - link.periodStart >= period || isLongest) {
-            link.periodStart = context.now();
-            link.pause = pause;
-        }
+        link.hubPeriod().recordsArrived(context.now(), period);
     }
 
     /// If the hub has not sent anything for a while, checks whether it is still there.
     void expired() {
         Link link = context.now() >= alarm() ? link() : null;
         if (link != null) {
-            pingedFor = link.unansweredSince;
+            pingedFor = link.unansweredSince();
             context.send(link, new Message.Ping(0));
         }
     }
 
     long alarm() {
         Link link = isUsed() ? link() : null;
-        boolean isPingDue = link != null && link.unansweredSince != Context.NEVER && link.unansweredSince != pingedFor;
-        return isPingDue ? link.unansweredSince + budget : Context.NEVER;
+        boolean isPingDue =
+                link != null && link.unansweredSince() != Context.NEVER && link.unansweredSince() != pingedFor;
+        return isPingDue ? link.unansweredSince() + budget : Context.NEVER;
     }
 }

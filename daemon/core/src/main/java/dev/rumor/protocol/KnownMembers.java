@@ -43,8 +43,8 @@ public final class KnownMembers {
     public List<Long> linksSince(ClusterVersion release) {
         return links.all().stream()
                 .filter(link ->
-                        !ClusterVersion.supportedBy(link.hello.software()).isBefore(release))
-                .map(link -> link.id)
+                        !ClusterVersion.supportedBy(link.hello().software()).isBefore(release))
+                .map(Link::id)
                 .toList();
     }
 

@@ -26,7 +26,7 @@ import java.util.Set;
 /// There is at most one accepted link to each peer. Two processes with the same name cannot both be members: if
 /// the known one still answers, the new one is refused and stops. Copies of one data directory decide this
 /// themselves, see [OwnIdentity].
-final class Links {
+final class Links implements Timed {
 
     /// If another process claims the name of an accepted peer, the peer must answer a ping within this time.
     private static final long RIVAL_NANOS = Duration.ofSeconds(2).toNanos();
@@ -38,9 +38,6 @@ final class Links {
     private static final long CROSSING_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long SEEK_NANOS = Duration.ofSeconds(5).toNanos();
-
-    /// After such a pause, the parts of the next message begin a new transfer.
-    private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
     interface Listener {
 
@@ -68,7 +65,7 @@ final class Links {
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<String, Link> accepted = new LinkedHashMap<>();
 
-    /// The accepted links that have a [Link#rival].
+    /// The accepted links that have a [LinkHandshake#rival].
     private final Set<Link> challenged = new LinkedHashSet<>();
 
     /// The removed members to which the host connects, and until when.
@@ -99,7 +96,7 @@ final class Links {
     /// This node gets a new origin. The peers know it by the old one, so they must connect again.
     void originReplaced() {
         for (Link link : List.copyOf(links.values())) {
-            if (link.isHelloSent) {
+            if (link.handshake().isHelloSent()) {
                 close(link, "this node has got another origin");
             }
         }
@@ -113,9 +110,9 @@ final class Links {
         }
         originReplaced();
         for (Link link : List.copyOf(links.values())) {
-            if (link.isDialler && !link.isHelloSent && !identity.isRefused()) {
+            if (link.isDialler() && !link.handshake().isHelloSent() && !identity.isRefused()) {
                 sendHello(link);
-            } else if (link.hello != null && !link.isAccepted && links.containsKey(link.id)) {
+            } else if (link.handshake().isIdentified() && !link.isAccepted() && links.containsKey(link.id())) {
                 identified(link);
             }
         }
@@ -126,8 +123,8 @@ final class Links {
             String name = settings.fixedMembers().get(k);
             if (!name.equals(settings.name()) && !links.containsKey((long) k)) {
                 Link link = new Link(k, false, context.now());
-                link.hello = hello(new Origin(name, 0));
-                links.put(link.id, link);
+                link.handshake().identified(hello(new Origin(name, 0)));
+                links.put(link.id(), link);
                 accept(link);
             }
         }
@@ -138,7 +135,7 @@ final class Links {
                 settings.cluster(),
                 Message.PROTOCOL,
                 origin,
-                identity.process,
+                identity.process(),
                 membership.versionOf(directory.origin()),
                 identity.wasAccepted(),
                 membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS),
@@ -148,7 +145,7 @@ final class Links {
     }
 
     private Claim ownClaim() {
-        return identity.usesClaims && settings.hasConnections() ? identity.claim() : null;
+        return identity.usesClaims() && settings.hasConnections() ? identity.claim() : null;
     }
 
     // --- connections
@@ -166,8 +163,7 @@ final class Links {
     }
 
     private void sendHello(Link link) {
-        link.isHelloSent = true;
-        link.statedVersion = versions.current();
+        link.handshake().helloSent(versions.current());
         context.send(link, hello(directory.origin()));
     }
 
@@ -179,9 +175,9 @@ final class Links {
     }
 
     private void remove(Link link) {
-        links.remove(link.id);
+        links.remove(link.id());
         undecided.remove(link);
-        if (link.isAccepted && accepted.remove(link.name(), link)) {
+        if (link.isAccepted() && accepted.remove(link.name(), link)) {
             Link rival = takeRival(link);
             listener.unlinked(link);
             if (rival != null) {
@@ -201,7 +197,7 @@ final class Links {
     void authenticated(long id, String key) {
         Link link = links.get(id);
         if (link != null) {
-            link.key = key;
+            link.handshake().authenticated(key);
         }
     }
 
@@ -215,7 +211,7 @@ final class Links {
     }
 
     private boolean ownsName(Link link) {
-        return membership.canUse(link.name(), link.key);
+        return membership.canUse(link.name(), link.key());
     }
 
     private void refuseName(Link link) {
@@ -228,24 +224,18 @@ final class Links {
                         + "'");
     }
 
-    void setFull(long id, boolean isFull) {
+    void sendBufferChanged(long id, boolean isFull) {
         Link link = links.get(id);
         if (link != null) {
-            link.isFull = isFull;
+            link.sendBufferChanged(isFull);
         }
     }
 
     void receiving(Link link) {
-        boolean hasPaused = link.receivedAt > link.partAt && context.now() - link.partAt > PAUSE_NANOS;
-        link.partsSince = hasPaused ? context.now() : link.partsSince;
         // The ping of a child waits behind its large message, and the child would replace this silent parent.
-        boolean isAnswerDue = (context.now() - link.partsSince) / PAUSE_NANOS
-                > Math.max(0, link.partAt - link.partsSince) / PAUSE_NANOS;
-        if (isAnswerDue && link.down == Message.TreeLink.CHILD) {
+        if (link.partArrived(context.now()) && link.route().leadsToChild()) {
             context.send(link, new Message.Pong(0));
         }
-        link.partAt = context.now();
-        link.receivedAt = context.now();
     }
 
     // --- handshake
@@ -261,21 +251,23 @@ final class Links {
             close(link, "this node is a duplicate");
             return null;
         }
-        link.unansweredSince = Context.NEVER;
-        link.receivedAt = context.now();
+        link.messageArrived(context.now());
         switch (message) {
             case Refusal refusal -> refused(link, refusal);
             case Claim claim
-            when link.isDialler || link.hello != null || link.wasQuestioned -> listener.claimed(link, claim);
-            case Message.Pong pong when link.rival != null && pong.number() == link.rival.id -> rivalRefused(link);
-            case Message.DirectoryQuery query when !link.isAccepted -> answer(link, query);
-            case Message.DirectoryStatus status when !link.isAccepted && link.isDialler -> directory.received(status);
-            case Hello hello when !link.isAccepted && link.hello == null -> received(link, hello);
+            when link.isDialler()
+                    || link.handshake().isIdentified()
+                    || link.handshake().wasQuestioned() -> listener.claimed(link, claim);
+            case Message.Pong pong when link.handshake().answersChallenge(pong) -> rivalRefused(link);
+            case Message.DirectoryQuery query when !link.isAccepted() -> answer(link, query);
+            case Message.DirectoryStatus status
+            when !link.isAccepted() && link.isDialler() -> directory.received(status);
+            case Hello hello when !link.isAccepted() && !link.handshake().isIdentified() -> received(link, hello);
             case Hello hello
-            when link.isAccepted && settings.hasConnections() ->
-                agreeOnVersion(link, link.hello.with(hello.clusterVersion()));
+            when link.isAccepted() && settings.hasConnections() ->
+                agreeOnVersion(link, link.hello().with(hello.clusterVersion()));
             default -> {
-                if (link.isAccepted) {
+                if (link.isAccepted()) {
                     return link;
                 }
                 refuse(link, Reason.UNEXPECTED_MESSAGE, "expected a hello message");
@@ -287,7 +279,7 @@ final class Links {
     private void received(Link link, Hello hello) {
         if (!refuseIncompatible(
                 link, hello.cluster(), hello.protocol(), hello.origin().name())) {
-            link.hello = hello;
+            link.handshake().identified(hello);
             identified(link);
         }
     }
@@ -318,18 +310,18 @@ final class Links {
         if (refuseIncompatible(link, query.cluster(), query.protocol(), name)) {
             return;
         }
-        Claim claim = identity.usesClaims ? query.claim() : null;
+        Claim claim = identity.usesClaims() ? query.claim() : null;
         if (claim != null && claim.claimant().isRefused()) {
             listener.claimed(link, claim);
             close(link, "it is a duplicate");
         } else if (claim != null
                 && name.equals(settings.name())
-                && claim.claimant().process() != identity.process) {
+                && claim.claimant().process() != identity.process()) {
             // A copy that does not give up now sends its hello message soon.
-            link.wasQuestioned = true;
+            link.handshake().questioned();
             listener.claimed(link, claim);
             if (directory.isOpen()
-                    && links.containsKey(link.id)
+                    && links.containsKey(link.id())
                     && !claim.claimant().competesWith(identity.claim().claimant())) {
                 refuse(link, Reason.NAME_IN_USE, "another node has the name '" + name + "'");
             }
@@ -345,11 +337,11 @@ final class Links {
     }
 
     private void identified(Link link) {
-        Hello hello = link.hello;
+        Hello hello = link.hello();
         if (undecided.containsKey(link)) {
             return;
         }
-        if (hello.process() == identity.process) {
+        if (hello.process() == identity.process()) {
             refuse(link, Reason.SAME_PROCESS, "'" + link.name() + "' has connected to itself");
         } else if (!directory.isOpen()) {
             directory.peerWaits(); // continued by directoryOpened()
@@ -369,7 +361,7 @@ final class Links {
             question(link);
         } else if (known == null) {
             accept(link);
-        } else if (known.hello.process() != link.hello.process()) {
+        } else if (known.hello().process() != link.hello().process()) {
             challenge(known, link);
         } else if (isPreferred(link, known)) {
             accept(link);
@@ -382,13 +374,13 @@ final class Links {
     /// were, while the network was partitioned, the newer one continues.
     private void resolveSameName(Link link) {
         question(link);
-        if (hasClaim(link) && isCopy(link, link.hello.claim())) {
+        if (hasClaim(link) && isCopy(link, link.hello().claim())) {
             dispute(link);
             return;
         }
         String text = "another node has the name '" + settings.name() + "'";
-        boolean isOwnOlder = isNewer(link.hello, hello(directory.origin()));
-        if (link.hello.wasAccepted() && (isOwnOlder || !identity.wasAccepted())) {
+        boolean isOwnOlder = isNewer(link.hello(), hello(directory.origin()));
+        if (link.hello().wasAccepted() && (isOwnOlder || !identity.wasAccepted())) {
             context.stop(text);
         } else {
             refuse(link, Reason.NAME_IN_USE, text);
@@ -409,26 +401,27 @@ final class Links {
     /// Of two connections between the same processes, both sides keep the newer one, because the older one may
     /// be dead at one side. If both sides have connected at the same time, they keep the one of the lower name.
     private boolean isPreferred(Link link, Link known) {
-        boolean isCrossing = link.isDialler != known.isDialler && link.connectedAt - known.connectedAt < CROSSING_NANOS;
+        boolean isCrossing =
+                link.isDialler() != known.isDialler() && link.connectedAt() - known.connectedAt() < CROSSING_NANOS;
         boolean isLower = settings.name().compareTo(link.name()) < 0;
-        return !isCrossing || link.isDialler == isLower;
+        return !isCrossing || link.isDialler() == isLower;
     }
 
     /// Asks a known process whether it still runs, because another one claims its name.
     private void challenge(Link known, Link rival) {
-        if (known.rival != null && links.containsKey(known.rival.id)) {
-            Link loser = isNewer(rival.hello, known.rival.hello) ? known.rival : rival;
+        Link earlier = known.handshake().rival();
+        if (earlier != null && links.containsKey(earlier.id())) {
+            Link loser = isNewer(rival.hello(), earlier.hello()) ? earlier : rival;
             refuse(loser, Reason.DUPLICATE, "another process with the name '" + rival.name() + "' is connecting");
             if (loser == rival) {
                 return;
             }
         }
-        known.rival = rival;
-        known.rivalDeadline = context.now() + RIVAL_NANOS;
+        known.handshake().challenged(rival, context.now() + RIVAL_NANOS);
         challenged.add(known);
         question(rival); // the answer precedes that to the ping
 
-        context.send(known, new Message.Ping(rival.id));
+        context.send(known, new Message.Ping(rival.id()));
     }
 
     /// The known process has answered. It keeps its name, unless both processes were accepted by other members
@@ -439,7 +432,7 @@ final class Links {
         if (rival == null) {
             return;
         }
-        if (rival.hello.wasAccepted() && isNewer(rival.hello, known.hello)) {
+        if (rival.hello().wasAccepted() && isNewer(rival.hello(), known.hello())) {
             accept(rival);
         } else {
             refuse(rival, Reason.NAME_IN_USE, "another node has the name '" + known.name() + "'");
@@ -448,10 +441,10 @@ final class Links {
 
     /// Removes and returns the rival of this link; null if it has none, or if the rival has disconnected.
     private Link takeRival(Link known) {
-        Link rival = known.rival;
-        known.rival = null;
+        Link rival = known.handshake().rival();
+        known.handshake().challengeEnded();
         challenged.remove(known);
-        return rival != null && links.containsKey(rival.id) ? rival : null;
+        return rival != null && links.containsKey(rival.id()) ? rival : null;
     }
 
     private void accept(Link link) {
@@ -463,11 +456,11 @@ final class Links {
         if (settings.hasConnections()) {
             stateVersion(link);
         }
-        link.isAccepted = true;
+        link.handshake().accepted();
         accepted.put(link.name(), link);
         identity.accepted();
         if (settings.hasConnections()) {
-            context.add(new Effect.Accept(link.id, link.name()));
+            context.add(new Effect.Accept(link.id(), link.name()));
         }
         listener.linked(link);
     }
@@ -481,14 +474,14 @@ final class Links {
     }
 
     private void refused(Link link, Refusal refusal) {
-        boolean hasIdentified = link.isHelloSent || link.isDialler && directory.isQuerying();
+        boolean hasIdentified = link.handshake().isHelloSent() || link.isDialler() && directory.isQuerying();
         close(link, refusal.name(), refusal.text());
         switch (refusal.reason()) {
             case NAME_IN_USE -> {
                 String text = "'" + refusal.name() + "' has refused the connection: " + refusal.text();
                 // With security, only the seed of a new node can stop it. An ephemeral node has a new key after a
                 // crash, and waits until the others have removed its former entry.
-                if (context.hasSecurity() && (!link.isDialler || !membership.isNew() || settings.isEphemeral())) {
+                if (context.hasSecurity() && (!link.isDialler() || !membership.isNew() || settings.isEphemeral())) {
                     context.warn(Effect.Warn.Kind.UNCONFIRMED, text);
                 } else if (hasIdentified) {
                     context.stop(text);
@@ -506,7 +499,7 @@ final class Links {
 
     private void close(Link link, String name, String reason) {
         remove(link);
-        context.add(new Effect.Close(link.id, name, reason));
+        context.add(new Effect.Close(link.id(), name, reason));
     }
 
     /// The end of an accepted link would admit its rival.
@@ -519,37 +512,37 @@ final class Links {
 
     /// The claim in the hello message of a member is a question, so handling it closes no link.
     private boolean hasClaim(Link link) {
-        return identity.usesClaims
-                && link.hello != null
-                && link.hello.claim() != null
-                && link.hello.claim().answered() == 0;
+        return identity.usesClaims()
+                && link.handshake().isIdentified()
+                && link.hello().claim() != null
+                && link.hello().claim().answered() == 0;
     }
 
     private void question(Link link) {
-        link.wasQuestioned = true;
+        link.handshake().questioned();
         if (hasClaim(link)) {
-            listener.claimed(link, link.hello.claim());
+            listener.claimed(link, link.hello().claim());
         }
     }
 
     /// Whether a new process has another address than its member, which others still hear. A restart does not wait.
     private boolean mayRunElsewhere(Link link) {
-        if (!hasClaim(link) || link.wasQuestioned || link.hello.wasAccepted()) {
+        if (!hasClaim(link) || link.handshake().wasQuestioned() || link.hello().wasAccepted()) {
             return false;
         }
         Member member = membership.get(link.name());
         return member != null
                 && !member.details().has(Details.STOPPED)
-                && member.proof().key().equals(link.key)
+                && member.proof().key().equals(link.key())
                 && !Duplicate.describe(member.addresses())
-                        .equals(link.hello.claim().claimant().address())
+                        .equals(link.hello().claim().claimant().address())
                 && listener.isReached(member);
     }
 
     /// Whether a peer with the name of this node also has its identity.
     private boolean isCopy(Link link, Claim claim) {
         return context.hasSecurity()
-                ? link.key.equals(context.signatures().key())
+                ? link.key().equals(context.signatures().key())
                 : claim.claimant().competesWith(identity.claim().claimant());
     }
 
@@ -559,17 +552,17 @@ final class Links {
                 .filter(link ->
                         hasClaim(link) && link.name().equals(claim.claimant().name()))
                 .filter(link -> claim.answered() == 0
-                        ? link.isAccepted
-                                && link.hello.process() != claim.claimant().process()
-                        : link.hello.process() == claim.answered())
+                        ? link.isAccepted()
+                                && link.hello().process() != claim.claimant().process()
+                        : link.hello().process() == claim.answered())
                 .toList();
     }
 
     /// Another process with its name has answered a peer that is not accepted.
     void answered(Link link, Claim answer) {
         if (context.hasSecurity()
-                ? identity.isSigned(answer, link.key)
-                : answer.claimant().competesWith(link.hello.claim().claimant())) {
+                ? identity.isSigned(answer, link.key())
+                : answer.claimant().competesWith(link.hello().claim().claimant())) {
             dispute(link);
         } else if (!context.hasSecurity() && undecided.containsKey(link)) {
             refuse(link, Reason.NAME_IN_USE, "another node has the name '" + link.name() + "'");
@@ -578,18 +571,18 @@ final class Links {
 
     private void dispute(Link link) {
         Link known = accepted.get(link.name());
-        if (known != null && known.rival == link) {
+        if (known != null && known.handshake().rival() == link) {
             takeRival(known);
         }
-        if (!link.isDisputed) {
-            link.isDisputed = true;
+        if (!link.handshake().isDisputed()) {
+            link.handshake().disputed();
             undecided.put(link, context.now() + DISPUTE_NANOS);
         }
     }
 
     private void decide(Link link) {
         undecided.remove(link);
-        if (link.isDisputed) {
+        if (link.handshake().isDisputed()) {
             refuse(link, Reason.DUPLICATE, "another process with the name '" + link.name() + "' is running");
         } else {
             identified(link);
@@ -606,7 +599,7 @@ final class Links {
             refuse(link, Reason.WRONG_PROTOCOL, problem);
             return false;
         }
-        link.hello = hello;
+        link.handshake().versionAgreed(hello.clusterVersion());
         raiseVersion(hello.clusterVersion());
         return true;
     }
@@ -648,15 +641,15 @@ final class Links {
         }
         // The end of an accepted link admits its rival, so the rivals are checked first.
         List<Link> all = new ArrayList<>(links.values());
-        all.sort(Comparator.comparing(link -> link.isAccepted));
+        all.sort(Comparator.comparing(Link::isAccepted));
         for (Link link : all) {
-            if (link.hello == null || !links.containsKey(link.id)) {
+            if (!link.handshake().isIdentified() || !links.containsKey(link.id())) {
                 continue;
             }
-            String problem = versions.findProblemOfOlderPeer(link.hello);
+            String problem = versions.findProblemOfOlderPeer(link.hello());
             if (!problem.isEmpty()) {
                 refuse(link, Reason.WRONG_PROTOCOL, problem);
-            } else if (link.isAccepted) {
+            } else if (link.isAccepted()) {
                 stateVersion(link);
             }
         }
@@ -664,14 +657,15 @@ final class Links {
 
     /// Sends a hello, unless the peer has got one with the current version.
     private void stateVersion(Link link) {
-        if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {
+        if (!link.handshake().hasStated(versions.current())) {
             sendHello(link);
         }
     }
 
     // --- time
 
-    void expired() {
+    @Override
+    public void expired() {
         for (Link link : List.copyOf(undecided.keySet())) {
             if (context.now() >= undecided.getOrDefault(link, Context.NEVER)) {
                 decide(link);
@@ -685,17 +679,18 @@ final class Links {
             return hasEnded;
         });
         for (Link link : List.copyOf(challenged)) {
-            Link rival = context.now() >= link.rivalDeadline ? takeRival(link) : null;
+            Link rival = context.now() >= link.handshake().rivalDeadline() ? takeRival(link) : null;
             if (rival != null) {
                 accept(rival);
             }
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         long first = undecided.isEmpty() ? Context.NEVER : Collections.min(undecided.values());
         for (Link link : challenged) {
-            first = Math.min(first, link.rivalDeadline);
+            first = Math.min(first, link.handshake().rivalDeadline());
         }
         return first;
     }
@@ -715,6 +710,6 @@ final class Links {
     /// The accepted link with this number, or null.
     Link get(long id) {
         Link link = links.get(id);
-        return link != null && link.isAccepted ? link : null;
+        return link != null && link.isAccepted() ? link : null;
     }
 }

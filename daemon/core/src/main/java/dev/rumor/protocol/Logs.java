@@ -96,11 +96,12 @@ final class Logs {
             Positions positions = new Positions(each.begin());
             each.runEnds().forEach(positions::add);
             OriginLog log = new OriginLog(each.origin(), positions, positions.last());
-            log.delivered = positions.last().number();
+            log.deliveredUpTo(positions.last().number());
             each.damaged().forEach(log::addDamaged);
             each.skipped().forEach(log::addSkipped);
-            log.memberGaps.addOwn(0, each.begin().number()); // the store does not remember the gaps that it has trimmed
-            logs.put(log.origin, log);
+            log.memberGaps()
+                    .addOwn(0, each.begin().number()); // the store does not remember the gaps that it has trimmed
+            logs.put(log.origin(), log);
             updateHash(log);
         }
     }
@@ -143,8 +144,8 @@ final class Logs {
         if (!run.previous().equals(last)) {
             return Outcome.DIVERGED;
         }
-        boolean hasRoom = isRequested ? hasReserve(log.origin) : !hasReachedLimit();
-        if (log.ownWrites > 0 || !hasRoom || isStoreBehind()) {
+        boolean hasRoom = isRequested ? hasReserve(log.origin()) : !hasReachedLimit();
+        if (log.hasOwnWrites() || !hasRoom || isStoreBehind()) {
             return Outcome.DISCARDED;
         }
         append(log, run);
@@ -155,6 +156,7 @@ final class Logs {
     private void appendEarly(OriginLog log) {
         for (Run next = log.takeEarly(); next != null; next = log.takeEarly()) {
             earlyBytes -= next.cost();
+            assert earlyBytes >= 0 : "each early run is taken once";
             if (next.previous().equals(log.received())) {
                 append(log, next);
             }
@@ -184,9 +186,9 @@ final class Logs {
     }
 
     private void deliver(OriginLog log, Position upTo) {
-        if (upTo.number() > log.delivered) {
-            context.add(new Effect.Deliver(log.origin, log.delivered, upTo.number()));
-            log.delivered = upTo.number();
+        if (upTo.number() > log.delivered()) {
+            context.add(new Effect.Deliver(log.origin(), log.delivered(), upTo.number()));
+            log.deliveredUpTo(upTo.number());
         }
     }
 
@@ -244,17 +246,17 @@ final class Logs {
     private boolean isNeededForCommit(Origin origin) {
         OriginLog log = logs.get(origin);
         return log != null
-                && (log.announcements.stream().anyMatch(each -> each.isComplete() || each.excludesSmall())
-                        || log.stored().number() > log.committed
-                                && log.newestReceipt > log.received().number());
+                && (log.commits().awaitsCommittedRecords()
+                        || log.stored().number() > log.commits().upTo()
+                                && log.demand().newestReceipt() > log.received().number());
     }
 
     /// Members can fill their reserves with the records of different origins. All of them then complete the same
     /// log, trim it, and continue with the next one.
     private boolean isFirstUncommitted(Origin origin) {
         return logs.values().stream()
-                .noneMatch(log ->
-                        log.origin.compareTo(origin) < 0 && log.received().number() > log.committed);
+                .noneMatch(log -> log.origin().compareTo(origin) < 0
+                        && log.received().number() > log.commits().upTo());
     }
 
     boolean isAlmostFull() {
@@ -284,7 +286,7 @@ final class Logs {
         OriginLog log = logs.computeIfAbsent(own, Logs::emptyLog);
         long lastClock = clock.next(count, context.wallMillis());
         context.add(new Effect.AppendOwn(own, log.received(), first, lastClock, drafts));
-        log.ownWrites++;
+        log.ownWriteStarted();
         write(own, new Position(first + count - 1, 0), lastClock, cost);
     }
 
@@ -299,8 +301,8 @@ final class Logs {
         }
         log.rewritten(event.after(), event.upTo());
         OriginLog former = logs.get(event.origin());
-        if (former != log && former != null && former.positions.contains(event.after())) {
-            former.rewritten(event.after(), log.positions.begin()); // only the last runs were moved to a branch
+        if (former != log && former != null && former.contains(event.after())) {
+            former.rewritten(event.after(), log.begin()); // only the last runs were moved to a branch
             updateHash(former);
         }
         finishWrites(event);
@@ -316,7 +318,7 @@ final class Logs {
             if (target != null
                     && end.number() >= branch.first().number()
                     && end.number() > target.stored().number()
-                    && target.positions.contains(end)
+                    && target.contains(end)
                     && isWrittenTwice(origin, end)) {
                 return target;
             }
@@ -344,6 +346,7 @@ final class Logs {
             unwritten.remove();
             unwrittenBytes -= next.cost();
             writtenBytes += next.cost();
+            assert unwrittenBytes >= 0 : "each write finishes once";
             if (log != null) {
                 written(log, end, next.clock());
             }
@@ -353,8 +356,7 @@ final class Logs {
 
     private void written(OriginLog log, Position end, long runClock) {
         if (end.number() > log.received().number()) {
-            log.ownWrites--;
-            log.append(end);
+            log.ownWriteFinished(end);
             deliver(log, end);
         }
         log.written(end);
@@ -369,7 +371,7 @@ final class Logs {
     void pending(Event.ChangesPending event) {
         OriginLog log = logs.get(event.origin());
         if (log != null) {
-            log.setPending(event.applied(), event.upTo());
+            log.changesPending(event.applied(), event.upTo());
         }
     }
 
@@ -385,13 +387,13 @@ final class Logs {
     boolean hasUnconfirmedRecords(int activeHash) {
         return logs.values().stream()
                 .anyMatch(log -> log.isPending()
-                        || log.memberGaps.own().upTo() > log.committedBy(activeHash) && log.isInVector());
+                        || log.memberGaps().own().upTo() > log.commits().upToFor(activeHash) && log.isInVector());
     }
 
     /// The store cannot read these records any more.
     void damaged(Origin origin, Gap gap) {
         OriginLog log = find(origin, gap.upTo());
-        if (log != null && gap.upTo().number() > log.positions.begin().number()) {
+        if (log != null && gap.upTo().number() > log.begin().number()) {
             log.addDamaged(gap);
             updateHash(log);
             changed.add(log);
@@ -404,8 +406,8 @@ final class Logs {
             OriginLog log = find(each.origin(), each.begin());
             if (log != null) {
                 OriginLog former = logs.get(each.origin());
-                Position branchBegin = log.positions.begin();
-                if (former != null && former != log && former.positions.contains(branchBegin)) {
+                Position branchBegin = log.begin();
+                if (former != null && former != log && former.contains(branchBegin)) {
                     former.trimmed(branchBegin); // the records were removed before the log was divided
                     updateHash(former);
                 }
@@ -434,14 +436,7 @@ final class Logs {
     /// not compare the log any more, unless another member returns with later records. The log itself remains,
     /// so that readers do not get its records again from a member that still has them.
     void close(OriginLog log, long upTo) {
-        log.closedAt = upTo;
-        if (upTo > log.committed) {
-            // Members that have joined since then never get these records.
-            log.committed = upTo;
-            log.committedVersion = -1;
-            log.committedMembers = 0;
-            log.committedHash = 0;
-        }
+        log.commits().closed(upTo);
         updateHash(log);
     }
 
@@ -455,10 +450,10 @@ final class Logs {
 
     /// Removes a log without records.
     void forget(OriginLog log) {
-        vectorHash -= log.hashInVector;
+        vectorHash -= log.hashInVector();
         changed.remove(log);
-        logs.remove(log.origin);
-        context.add(new Effect.Forget(log.origin));
+        logs.remove(log.origin());
+        context.add(new Effect.Forget(log.origin()));
     }
 
     // --- branches
@@ -484,18 +479,18 @@ final class Logs {
         earlyBytes -= log == null ? 0 : log.removeEarly(); // some of them may belong to the branch
         boolean isAffected = log != null
                 && branch.first().number() > 0
-                && log.positions.contains(branch.first())
-                && log.positions.begin().number() <= branch.first().number()
+                && log.contains(branch.first())
+                && log.begin().number() <= branch.first().number()
                 && received(branch.target()).equals(Position.START);
         if (!isAffected) {
             return null;
         }
         OriginLog empty = logs.get(branch.target()); // exists if receipts have arrived before the branch
         earlyBytes -= empty == null ? 0 : empty.removeEarly();
-        Position after = log.positions.atOrBefore(branch.first().number() - 1);
+        Position after = log.atOrBefore(branch.first().number() - 1);
         context.add(new Effect.MoveRecords(branch.origin(), after, branch.target()));
         OriginLog moved = log.split(after, branch.target());
-        logs.put(moved.origin, moved);
+        logs.put(moved.origin(), moved);
         updateHash(log);
         updateHash(moved);
         changed.add(moved);
@@ -527,8 +522,8 @@ final class Logs {
                 if (isFirst
                         || target != null
                                 && run.previous().number() >= branch.first().number()
-                                && target.positions.contains(run.previous())
-                                && (log == null || !log.positions.contains(run.previous()))) {
+                                && target.contains(run.previous())
+                                && (log == null || !log.contains(run.previous()))) {
                     return run.withOrigin(branch.target());
                 }
             }
@@ -552,10 +547,9 @@ final class Logs {
         OriginLog log = logs.get(origin);
         for (Branch branch : branches) {
             OriginLog target = descendsFrom(branch, origin) ? logs.get(branch.target()) : null;
-            boolean isMoved = target != null
-                    && position.number() >= branch.first().number()
-                    && target.positions.contains(position);
-            if (isMoved && (log == null || !log.positions.contains(position))) {
+            boolean isMoved =
+                    target != null && position.number() >= branch.first().number() && target.contains(position);
+            if (isMoved && (log == null || !log.contains(position))) {
                 return target;
             }
         }
@@ -588,13 +582,12 @@ final class Logs {
 
     /// Called when [OriginLog#stored] may have changed. Returns the change of the hash.
     private long updateHash(OriginLog log) {
-        long hash = log.vectorHash();
-        long change = hash - log.hashInVector;
+        long change = log.updateHash();
         if (change != 0) {
             changed.add(log);
         }
         vectorHash += change;
-        log.hashInVector = hash;
+
         return change;
     }
 
@@ -642,7 +635,7 @@ final class Logs {
         OriginLog log = logs.get(origin);
         return log == null
                 ? position.equals(Position.START)
-                : position.number() <= log.positions.begin().number() || log.positions.contains(position);
+                : position.number() <= log.begin().number() || log.contains(position);
     }
 
     long bytes() {

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The member list as this node knows it. All nodes merge the same entries, so all lists become equal.
-final class Membership implements Roster {
+final class Membership implements Roster, Timed {
 
     private static final int MAX_MEMBERS = 20_000;
 
@@ -220,7 +220,8 @@ final class Membership implements Roster {
         return taken;
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return sendAt;
     }
 

@@ -104,8 +104,8 @@ final class Mesh implements Routing {
         if (!settings.gossip().isPushEnabled()) {
             return false;
         }
-        if (link.subscribed != null) {
-            return link.subscribed.contains(origin);
+        if (link.route().peerSubscription() != null) {
+            return link.route().peerSubscription().contains(origin);
         }
         boolean isOwn = directory.isOwn(origin);
         Link collector = hub.isUsed() && isOwn ? hub.link() : null;
@@ -140,8 +140,8 @@ final class Mesh implements Routing {
     @Override
     public List<Link> forwardLinks() {
         return links.all().stream()
-                .filter(link ->
-                        link.subscribed != null && !link.subscribed.stream().allMatch(directory::isOwn))
+                .filter(link -> link.route().peerSubscription() != null
+                        && !link.route().peerSubscription().stream().allMatch(directory::isOwn))
                 .toList();
     }
 
@@ -151,7 +151,7 @@ final class Mesh implements Routing {
     }
 
     @Override
-    public boolean usesCheckpoints() {
+    public boolean sendsDifferences() {
         return false;
     }
 
@@ -238,7 +238,9 @@ final class Mesh implements Routing {
     @Override
     public void linked(Link link) {
         // Without connections, peers do not announce that they have started again. They request what they lack.
-        link.isPositionKnown = !settings.hasConnections();
+        if (!settings.hasConnections()) {
+            link.progress().positionLearned();
+        }
         upstreams.linked(link);
         listener.vectorDue(link);
         reroute();
@@ -274,7 +276,7 @@ final class Mesh implements Routing {
     /// Each peer has its turn before one is repeated, because a single link can be the only way to many members.
     @Override
     public void compareWithRandomMembers(int count) {
-        uncompared.removeIf(link -> links.get(link.id) == null);
+        uncompared.removeIf(link -> links.get(link.id()) == null);
         List<Link> rest = new ArrayList<>(links.all());
         for (int k = 0; k < count && !rest.isEmpty(); k++) {
             if (uncompared.isEmpty()) {
@@ -294,14 +296,13 @@ final class Mesh implements Routing {
 
     @Override
     public void attached(Link link, Message.Attach attach) {
-        link.down = attach.use(); // the peer has already more members in its list, and uses the tree
-        link.isDetourDown = attach.isDetour();
+        link.route().peerAttached(attach); // the peer has already more members in its list, and uses the tree
     }
 
     @Override
     public void recordsArrived(Link link, OriginLog log, boolean isRequested) {
         if (isRequested) {
-            upstreams.arrivedLate(log.origin, link);
+            upstreams.arrivedLate(log.origin(), link);
         } else {
             hub.recordsArrived(link);
         }

@@ -163,7 +163,7 @@ final class MessageVerifier implements Verifier {
         }
         String key = membership.keyOf(writer);
         // An origin without a key has written its records before the cluster used security.
-        boolean isAuthentic = key.equals(link.key)
+        boolean isAuthentic = key.equals(link.key())
                 || key.isEmpty() && link.name().equals(writer.name())
                 || context.signatures().isSigned(run.withOrigin(writer), key);
         if (!isAuthentic) {
@@ -189,8 +189,8 @@ final class MessageVerifier implements Verifier {
         }
         if (witnesses.areTwo(link.name(), "lost records of " + origin)) {
             directory.lostRecords();
-        } else if (context.now() >= link.nextOwnLogRequest) {
-            link.nextOwnLogRequest = context.now() + OWN_LOG_NANOS;
+        } else if (link.comparison().mayRequestOwnLog(context.now())) {
+            link.comparison().ownLogRequested(context.now(), OWN_LOG_NANOS);
             context.refuse(Warn.Kind.UNCONFIRMED, link, "the claim that this node has lost records: it has no proof");
             context.send(
                     link, new Message.Fetch(List.of(new Message.Missing(origin, Position.START, Position.MAX_NUMBER))));

@@ -11,7 +11,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,16 +38,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Sender sender;
     private final Fetcher fetcher;
     private final DiskHealth disk;
-    private final ReceiptSender receiptSender;
-    private final ReceiptCollector receipts;
-    private final ReceiptQueries receiptQueries;
-    private final CheckpointTable confirmations;
-    private final Checkpoints checkpoints;
-    private final CheckpointSender checkpointSender;
-    private final CommitAnnouncer announcer;
-    private final QuorumWaits waits;
-    private final StatusQueries statusQueries;
-    private final WaitPolls polls;
+    private final ReceiptTracker receipts;
     private final AntiEntropy antiEntropy;
     private final Branches branches;
     private final Publisher publisher;
@@ -57,6 +47,10 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Departures departures;
     private final DisputedRemovals disputes;
     private final Verifier verifier;
+
+    /// All components that need the alarm.
+    private final Timed timed;
+
     private int membersVersion = -1;
     private int listVersion = -1;
     private long publishedVersion;
@@ -89,30 +83,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
         this.disk = new DiskHealth(context, directory, logs, fetcher, presence);
-        this.confirmations = new CheckpointTable(directory, membership);
-        ReceiptTable table = new ReceiptTable(directory, membership, confirmations);
-        this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table, relay);
-        this.receiptQueries = new ReceiptQueries(context, logs, routes, membership, table, relay);
-        this.checkpoints = new Checkpoints(context, random, logs, routes, paths, confirmations);
-        this.checkpointSender = new CheckpointSender(context, directory, logs, routes, checkpoints, receiptSender);
-        this.announcer = new CommitAnnouncer(context, directory, logs, routes, relay);
-        this.waits = new QuorumWaits(context, membership, table, liveness::isAwaited);
-        this.receipts = new ReceiptCollector(
-                context, settings, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
-        this.statusQueries =
-                new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
-        this.relayed = new RelayedStatements(logs, relay, receipts, receiptSender, announcer, fetcher);
-        this.polls = new WaitPolls(context, routes, membership, waits, statusQueries);
-        this.antiEntropy = new AntiEntropy(
-                context,
-                settings,
-                random,
-                logs,
-                membership,
-                fetcher,
-                routes,
-                new Summaries(context, logs, membership, announcer));
-        this.branches = new Branches(context, directory, logs, membership, waits);
+        this.receipts = new ReceiptTracker(
+                context, settings, random, directory, logs, membership, routes, paths, relay, liveness::isAwaited);
+        this.relayed = new RelayedStatements(logs, relay, receipts, fetcher);
+        this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes, receipts);
+        this.branches = new Branches(context, directory, logs, membership, receipts);
         this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
@@ -131,6 +106,22 @@ public final class Node implements Links.Listener, Routing.Listener {
                         routes,
                         new EntryVerifier(context, settings, membership, presence, links, logs, routes, disputes))
                 : Verifier.NONE;
+        this.timed = Timed.inOrder(
+                directory,
+                links,
+                claims,
+                routes,
+                presence,
+                sender,
+                fetcher,
+                disk,
+                antiEntropy,
+                receipts,
+                departures,
+                liveness,
+                membership,
+                publisher,
+                retention);
     }
 
     /// Handles an event, and returns what the host has to do, in this order. The caller owns the list.
@@ -169,9 +160,9 @@ public final class Node implements Links.Listener, Routing.Listener {
                 directory.seedsReached(names);
             }
             case Event.Synchronised _ -> versions.clusterFound();
-            case Event.SendBufferFull full -> links.setFull(full.link(), true);
+            case Event.SendBufferFull full -> links.sendBufferChanged(full.link(), true);
             case Event.SendBufferDrained drained -> {
-                links.setFull(drained.link(), false);
+                links.sendBufferChanged(drained.link(), false);
                 Link link = links.get(drained.link());
                 if (link != null) {
                     sender.resume(link);
@@ -207,10 +198,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.LeaveRequested request when identity.isRefused() -> refuse(request.request());
             case Event.EvictRequested request when identity.isRefused() -> refuse(request.request());
             case Event.BroadcastRequested request -> publisher.requested(request);
-            case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
-            case Event.StatusRequested request ->
-                statusQueries.requested(
-                        null, new Message.StatusQuery(request.request(), request.origin(), request.number()));
+            case Event.WaitCancelled cancelled -> receipts.waitCancelled(cancelled.request());
+            case Event.StatusRequested request -> receipts.requested(request);
             case Event.LeaveRequested request -> departures.requested(request);
             case Event.EvictRequested request -> presence.requested(request);
         }
@@ -243,9 +232,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         directory.start(started);
         disk.start(membership.get(directory.origin()));
         identity.start(started.origin());
-        if (!versions.current().isBefore(ClusterVersion.V0_4)) {
-            liveness.connectEarly(directory.origin());
-        }
+        liveness.connectEarly(versions.current(), directory.origin());
     }
 
     private void opened() {
@@ -307,7 +294,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             antiEntropy.sendRecentEntries(link);
             antiEntropy.start(link);
         }
-        if (routes.usesCheckpoints()) {
+        if (!antiEntropy.needsCompleteVector()) {
             sender.startAfterStored(link);
         }
     }
@@ -329,7 +316,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void received(Link link, Message received) {
         if (received instanceof Message.Runs || received instanceof Message.StateSync) {
-            link.usedAt = context.now();
+            link.route().used(context.now());
         }
         switch (received) {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
@@ -347,12 +334,8 @@ public final class Node implements Links.Listener, Routing.Listener {
                     relayed.received(link, message);
                 }
             }
-            case Message.Checkpoint checkpoint -> {
-                if (checkpoints.received(link, checkpoint)) {
-                    checkpointSender.confirmSoon();
-                }
-            }
-            case Message.CheckpointReceipts message -> message.receipts().forEach(each -> received(link, each));
+            case Message.Checkpoint checkpoint -> receipts.received(link, checkpoint);
+            case Message.CheckpointReceipts message -> receipts.received(link, message);
             case Message.Summary summary -> received(link, summary);
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
@@ -361,7 +344,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 fetcher.refused(link, unavailable);
             }
             case Message.Digest digest -> {
-                Member member = membership.get(link.hello.origin());
+                Member member = membership.get(link.origin());
                 if (antiEntropy.received(link, digest) && member != null) {
                     receipts.receivedEqualDigest(link, member);
                 }
@@ -374,11 +357,11 @@ public final class Node implements Links.Listener, Routing.Listener {
                 branches.received(history);
                 fetcher.diverged(link, history.origin());
             }
-            case Message.Receipts message -> receipts.received(link, message.receipts());
-            case Message.Commits commits -> receipts.receivedCommits(commits.commits());
-            case Message.StatusQuery query -> statusQueries.requested(link, query);
-            case Message.StatusAnswer answer -> statusQueries.received(link, answer);
-            case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
+            case Message.Receipts message -> receipts.received(link, message);
+            case Message.Commits commits -> receipts.received(commits);
+            case Message.StatusQuery query -> receipts.received(link, query);
+            case Message.StatusAnswer answer -> receipts.received(link, answer);
+            case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id(), sync));
             case Message.Query _, Message.QueryAnswer _ -> {} // the host handles them
             case Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
@@ -390,24 +373,10 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void received(Link link, Message.Entries message) {
         antiEntropy.received(link, message, verifier);
-        Member member = membership.get(link.hello.origin());
+        Member member = membership.get(link.origin());
         if (member != null && !routes.trustsForwardedReceipts()) {
             receipts.receivedRemovals(member, message.entries());
             fetcher.offeredClosedLogs(link, message.entries());
-        }
-    }
-
-    // --- receipts
-
-    private void received(Link link, Message.CheckpointReceipt receipt) {
-        if (routes.parent() != null) {
-            checkpointSender.add(receipt);
-        } else if (confirmations.add(receipt)) {
-            receipts.confirmed(
-                    link,
-                    receipt.exceptions().stream()
-                            .filter(each -> logs.get(each.origin()) != null)
-                            .toList());
         }
     }
 
@@ -423,7 +392,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case APPENDED -> {
                 OriginLog log = logs.get(run.origin());
                 if (delivery.isReceiptUrgent()) {
-                    log.markUrgent(run.end().number(), context.now());
+                    log.demand().becameUrgent(run.end().number(), context.now());
                 }
                 routes.recordsArrived(link, log, isRequested);
                 if (isRequested) {
@@ -477,15 +446,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
         }
         antiEntropy.received(link, vector);
-        if (vector.isAnswerRequired() && !vector.isComplete()) {
-            receiptSender.queried(vector.stored());
-        }
-        receipts.receivedVector(link.hello.origin(), vector.stored());
-        announcer.sendCommits(link, vector.stored());
-        if (vector.isComplete() && (vector.isAnswerRequired() || !link.isPositionKnown)) {
-            announcer.sendMajorities(link, logs.all());
-        }
-        if (vector.isComplete() && !link.isPositionKnown) {
+        receipts.received(link, vector);
+        if (vector.isComplete() && !link.progress().isPositionKnown()) {
             sender.positionsKnown(link, vector.stored());
         }
         departures.received(link, vector);
@@ -494,7 +456,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// A link that has got its use below the cluster version 0.4 can still wait for a complete vector.
     private void received(Link link, Message.Summary summary) {
         antiEntropy.received(link, summary);
-        if (routes.usesCheckpoints() && !link.isPositionKnown) {
+        if (!antiEntropy.needsCompleteVector() && !link.progress().isPositionKnown()) {
             sender.startAfterStored(link);
         }
     }
@@ -516,21 +478,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void expired() {
         alarm = Context.NEVER;
-        directory.expired();
-        links.expired();
-        claims.expired();
-        routes.expired();
-        presence.expired();
-        sender.expired();
-        fetcher.expired();
-        disk.expired();
-        antiEntropy.expired();
-        announcer.expired();
-        receipts.expired();
-        receiptQueries.expired();
-        checkpointSender.expired();
-        statusQueries.expired();
-        departures.expired();
+        timed.expired();
     }
 
     /// Passes on what the components have changed during this event.
@@ -591,19 +539,14 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void finishRecords() {
         for (OriginLog log : logs.takeChanged()) {
             receipts.stored(log);
-            checkpointSender.stored(log);
             antiEntropy.changed(log);
             fetcher.damaged(log);
         }
-        checkpoints.finish();
         receipts.finish();
-        polls.finish();
-        announcer.finish();
-        receiptSender.finish();
         Set<Link> receivers = sender.send();
         if (!receivers.isEmpty()) {
             antiEntropy.recordsSent(receivers);
-            receiptSender.recordsSent();
+            receipts.recordsSent();
         }
         closedLogs.check();
         publisher.write();
@@ -612,17 +555,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     private void setAlarm() {
-        long next = Math.min(directory.alarm(), links.alarm());
-        next = Math.min(next, Math.min(presence.alarm(), fetcher.alarm()));
-        next = Math.min(next, Math.min(antiEntropy.alarm(), receipts.alarm()));
-        next = Math.min(next, Math.min(receiptSender.alarm(), announcer.alarm()));
-        next = Math.min(next, Math.min(statusQueries.alarm(), liveness.alarm()));
-        next = Math.min(next, Math.min(retention.alarm(), publisher.alarm()));
-        next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
-        next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
-        next = Math.min(next, Math.min(checkpoints.alarm(), checkpointSender.alarm()));
-        next = Math.min(next, Math.min(receiptQueries.alarm(), polls.alarm()));
-        next = Math.min(next, disk.alarm());
+        long next = timed.alarm();
         if (next != alarm && next != Context.NEVER) {
             context.add(new Effect.SetAlarm(next));
         }
@@ -657,10 +590,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// The first active members that have not stored all records of this node. Empty if only another member
     /// knows them.
     public List<String> laggingMembers() {
-        OriginLog log = logs.get(directory.origin());
-        return log == null || log.committed >= log.stored().number()
-                ? List.of()
-                : statusQueries.status(log.origin, log.committed + 1).missing();
+        return receipts.laggingMembers(directory.origin());
     }
 
     public Status status() {
@@ -676,7 +606,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
         List<Status.LogStatus> states = logs.all().stream()
                 .filter(log -> log.received().number() > 0)
-                .map(log -> new Status.LogStatus(log.origin, log.positions.begin(), log.stored(), log.committed))
+                .map(log -> new Status.LogStatus(
+                        log.origin(), log.begin(), log.stored(), log.commits().upTo()))
                 .sorted(Comparator.comparing(Status.LogStatus::origin))
                 .toList();
         return new Status(

@@ -7,7 +7,6 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Positions;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,93 +17,41 @@ import java.util.function.Predicate;
 
 /// The log of one origin: what this node has stored of it, and what other members have stored. [Logs] adds and
 /// removes records, and [ReceiptCollector] determines which ones are committed.
+///
+/// No record is [written][#written()] or [delivered][#delivered()] before it is [received][#received].
 final class OriginLog {
 
     /// If there are more damaged ranges, they are merged, and the intact records between them are requested
     /// again.
     private static final int MAX_GAPS = 256;
 
-    /// Longer than most clients wait. Later receipts still reach them, with the next checkpoint.
-    private static final long URGENT_NANOS = Duration.ofSeconds(10).toNanos();
-
-    final Origin origin;
+    private final Origin origin;
 
     /// The ends of all runs that the store has got.
-    final Positions positions;
+    private final Positions positions;
 
-    final long originHash;
+    private final long originHash;
 
     /// The value of [#vectorHash] that [Logs] has added to the hash of the version vector.
-    long hashInVector;
+    private long hashInVector;
 
     private Position written;
 
     /// The last record that readers can see.
-    long delivered;
+    private long delivered;
 
-    /// All active members have stored the records up to this number. It can be higher than what this node has
-    /// stored.
-    long committed;
-
-    /// The position of the last commit. The log does not contain it any more after its records were removed.
-    private Position lastCommit = Position.START;
-
-    /// The [Membership#activeVersion] when [#committed] was determined. Members that have become active later
-    /// may lack committed records.
-    int committedVersion;
-
-    /// The number of members that have stored the records up to [#committed].
-    int committedMembers;
-
-    /// The [Membership#activeHash] of these members.
-    int committedHash;
-
-    /// The member of this origin was removed, and all members have stored its records up to this number, see
-    /// [Logs#close]; 0 if the log is in use.
-    long closedAt;
-
-    /// A majority of the active members has stored the records up to this number.
-    long majority;
-
-    /// The number of members that have stored the records up to [#majority].
-    int majorityMembers;
-
-    /// The newest commit [without the members that are too small][Message.Commit#excludesSmall], or null.
-    Message.Commit withoutSmall;
-
-    /// The highest number in a receipt that this node has collected.
-    long newestReceipt;
-
-    /// The last stored record when the collector last checked for lost receipts.
-    long expected;
-
-    /// When the members last got a reason to send receipts, such as new records or another route.
-    long receiptsExpectedSince;
-
-    /// The oldest and newest announcements of the collector about records that this node has not received yet.
-    List<Message.Commit> announcements = List.of();
-
-    /// A client waits for the receipts of the records up to this number; 0 if there is no such client.
-    long urgentUpTo;
-
-    /// When [#urgentUpTo] was set.
-    private long urgentSince;
-
-    /// The link on which the last records or receipts of the origin have arrived, or null.
-    Link linkToOrigin;
-
-    /// The number of clients that wait until other members have stored records of this log.
-    int waits;
+    private final CommitState commits = new CommitState();
+    private final ReceiptDemand demand = new ReceiptDemand(commits);
 
     /// The number of runs that this node has written to its own log and that are not durable yet.
-    int ownWrites;
+    private int ownWrites;
 
     /// The last record before the last gap that this process has skipped, or 0. If this is a log of this node, a
     /// copy of its directory has written the records after the gap. Members that have stored those can lack the
     /// records before the gap.
-    long lastBeforeGap;
+    private long lastBeforeGap;
 
-    final MemberGaps memberGaps = new MemberGaps();
+    private final MemberGaps memberGaps = new MemberGaps();
 
     /// While the map lacks stored changes: it has those up to [#applied], and needs those up to [#pending].
     private long applied;
@@ -127,6 +74,70 @@ final class OriginLog {
         this.originHash = Hash.of(origin);
         this.positions = positions;
         this.written = written;
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    long originHash() {
+        return originHash;
+    }
+
+    CommitState commits() {
+        return commits;
+    }
+
+    ReceiptDemand demand() {
+        return demand;
+    }
+
+    MemberGaps memberGaps() {
+        return memberGaps;
+    }
+
+    long hashInVector() {
+        return hashInVector;
+    }
+
+    long delivered() {
+        return delivered;
+    }
+
+    long lastBeforeGap() {
+        return lastBeforeGap;
+    }
+
+    /// Whether this node has written a run to this log that is not durable yet.
+    boolean hasOwnWrites() {
+        return ownWrites > 0;
+    }
+
+    // --- positions
+
+    /// The log begins after this position.
+    Position begin() {
+        return positions.begin();
+    }
+
+    /// Whether the log begins here, or one of its runs ends here.
+    boolean contains(Position position) {
+        return positions.contains(position);
+    }
+
+    /// The first position after this number, or null.
+    Position after(long number) {
+        return positions.after(number);
+    }
+
+    /// The last position at or before this number, or the begin.
+    Position atOrBefore(long number) {
+        return positions.atOrBefore(number);
+    }
+
+    /// The last positions, in order.
+    List<Position> newest(int limit) {
+        return positions.newest(limit);
     }
 
     /// The end of the last run that the store has got.
@@ -156,7 +167,7 @@ final class OriginLog {
     }
 
     /// See [Event.ChangesPending].
-    void setPending(long appliedUpTo, long pendingUpTo) {
+    void changesPending(long appliedUpTo, long pendingUpTo) {
         applied = appliedUpTo;
         pending = pendingUpTo;
     }
@@ -180,51 +191,21 @@ final class OriginLog {
         return number < positions.begin().number() ? Position.START : positions.atOrBefore(number);
     }
 
-    /// Whether a client still waits for receipts, as far as this node knows.
-    boolean isReceiptUrgent() {
-        return urgentUpTo > committed;
-    }
-
-    void markUrgent(long upTo, long now) {
-        urgentUpTo = upTo;
-        urgentSince = now;
-    }
-
-    /// While a member is absent, nothing is committed, and the other nodes never learn that the client has its answer.
-    boolean isRecentlyUrgent(long now) {
-        return isReceiptUrgent() && now - urgentSince < URGENT_NANOS;
-    }
-
     /// Records that were committed with other active members cannot be trimmed until they are committed again.
     boolean needsReceipts(int activeHash) {
-        return stored().number() > committed || isInVector() && committedHash != activeHash;
+        return stored().number() > commits.upTo() || isInVector() && commits.activeHash() != activeHash;
     }
 
     /// The contribution of this log to [Logs#commitHash].
     long commitHash(int activeHash) {
-        long upTo = Math.min(committed, stored().number());
-        return upTo == 0 || !isInVector() ? 0 : Hash.combine(originHash, committedHash == activeHash ? upTo : -upTo);
-    }
-
-    void commit(long upTo) {
-        committed = upTo;
-        lastCommit = positionAt(upTo);
-    }
-
-    /// Records that were committed with other active members can be missing on the current ones.
-    long committedBy(int activeHash) {
-        return committedHash == activeHash ? committed : closedAt;
-    }
-
-    /// All of these active members have stored the records up to this number, unless they were too small.
-    long storedWithoutSmall(int activeHash) {
-        return withoutSmall != null && withoutSmall.activeHash() == activeHash
-                ? withoutSmall.upTo().number()
-                : 0;
+        long upTo = Math.min(commits.upTo(), stored().number());
+        return upTo == 0 || !isInVector()
+                ? 0
+                : Hash.combine(originHash, commits.activeHash() == activeHash ? upTo : -upTo);
     }
 
     Position committedPosition() {
-        return lastCommit.number() == committed ? lastCommit : positionAt(committed);
+        return commits.lastPosition().number() == commits.upTo() ? commits.lastPosition() : positionAt(commits.upTo());
     }
 
     /// Whether the version vector contains this log. It does not contain empty and closed ones.
@@ -234,7 +215,7 @@ final class OriginLog {
 
     /// Whether all members have stored this log, which has no writer any more.
     boolean isClosed() {
-        return closedAt > 0 && closedAt == stored().number();
+        return commits.closedAt() > 0 && commits.closedAt() == stored().number();
     }
 
     /// The entry of this log in the version vector.
@@ -243,8 +224,8 @@ final class OriginLog {
                 origin,
                 stored(),
                 committedPosition(),
-                committedMembers,
-                committedHash,
+                commits.members(),
+                commits.activeHash(),
                 confirmed(),
                 memberGaps.own(),
                 memberGaps.skippedByAny());
@@ -266,6 +247,31 @@ final class OriginLog {
     }
 
     // --- changes
+
+    void ownWriteStarted() {
+        ownWrites++;
+    }
+
+    /// A run of this node becomes part of the log only when it is durable.
+    void ownWriteFinished(Position end) {
+        assert ownWrites > 0 : "the store has written an unknown run of " + this;
+        ownWrites--;
+        append(end);
+    }
+
+    void deliveredUpTo(long number) {
+        assert number >= delivered : "readers get each record once";
+        delivered = number;
+    }
+
+    /// Call this after each change of the log. Returns the change of [#hashInVector].
+    long updateHash() {
+        assert written.number() <= received().number() : "written " + written + " is beyond " + this;
+        assert delivered <= received().number() : "delivered " + delivered + " is beyond " + this;
+        long change = vectorHash() - hashInVector;
+        hashInVector += change;
+        return change;
+    }
 
     void append(Position end) {
         positions.add(end);
@@ -322,7 +328,7 @@ final class OriginLog {
         rest.skipped = gapsAfter(after, skipped);
         rest.lastBeforeGap = lastBeforeGap;
         memberGaps.copyTo(rest.memberGaps);
-        rest.setPending(applied, pending);
+        rest.changesPending(applied, pending);
         pending = Math.min(pending, after.number());
         damaged = gapsBefore(after, damaged);
         skipped = gapsBefore(after, skipped);
@@ -334,9 +340,7 @@ final class OriginLog {
         repairs.values().removeIf(end -> end.number() > after.number());
         written = isWritten ? after : written;
         delivered = Math.min(delivered, after.number());
-        committed = Math.min(committed, after.number());
-        majority = Math.min(majority, after.number());
-        withoutSmall = null;
+        commits.truncated(after.number());
         return rest;
     }
 

@@ -23,10 +23,10 @@ final class OwnIdentity {
             .thenComparingLong(each -> -each.sinceMillis())
             .thenComparingLong(Claimant::process);
 
-    final long process;
+    private final long process;
 
     /// False if the simulator runs this code as an earlier release.
-    final boolean usesClaims;
+    private final boolean usesClaims;
 
     private final Context context;
     private final Settings settings;
@@ -79,6 +79,14 @@ final class OwnIdentity {
     /// The successor of this process can already run on another host.
     void stop() {
         isStopping = true;
+    }
+
+    long process() {
+        return process;
+    }
+
+    boolean usesClaims() {
+        return usesClaims;
     }
 
     boolean wasAccepted() {

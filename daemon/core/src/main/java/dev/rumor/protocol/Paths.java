@@ -29,6 +29,7 @@ final class Paths {
     private final Membership membership;
     private final Links links;
     private final VersionAgreement versions;
+    private final RouteRules legacyRules;
 
     private @Nullable FailureDetector detector;
 
@@ -43,6 +44,7 @@ final class Paths {
         this.membership = membership;
         this.links = links;
         this.versions = versions;
+        this.legacyRules = new LegacyRouteRules(membership);
     }
 
     void use(FailureDetector newDetector) {
@@ -50,9 +52,10 @@ final class Paths {
         detector = newDetector;
     }
 
-    /// Whether the cluster version allows the messages for detours, zones and checkpoints.
-    boolean isSupported() {
-        return settings.hasConnections() && !versions.current().isBefore(ClusterVersion.V0_4);
+    RouteRules rules() {
+        return settings.hasConnections() && !versions.current().isBefore(ClusterVersion.V0_4)
+                ? RouteRules.CURRENT
+                : legacyRules;
     }
 
     /// Changes with the graph.
@@ -89,7 +92,7 @@ final class Paths {
 
     /// False for an unknown member.
     boolean isInOtherZone(Origin origin) {
-        Member member = isSupported() && membership.hasZones() ? membership.get(origin) : null;
+        Member member = rules().hasZones() && membership.hasZones() ? membership.get(origin) : null;
         Member own = member == null ? null : membership.get(settings.name());
         return member != null && own != null && !own.zone().equals(member.zone());
     }
@@ -124,7 +127,7 @@ final class Paths {
         Member member = membership.get(link.origin());
         return member != null
                 && member.isActive()
-                && !link.isAvoided
+                && !link.route().isAvoided()
                 && !membership.isBehind(member.origin())
                 && !isInOtherZone(member.origin());
     }

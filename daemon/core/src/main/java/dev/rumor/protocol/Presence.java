@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 ///
 /// Only a node that reaches a majority removes a durable member, so that the two halves of a partitioned cluster do
 /// not remove each other. A member that has announced its stop is not in the other half.
-final class Presence {
+final class Presence implements Timed {
 
     private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -42,6 +42,7 @@ final class Presence {
     private final Membership membership;
     private final VersionAgreement versions;
     private final Liveness liveness;
+    private final LegacyEntryFormat legacyFormat;
 
     private long nextCheck = Context.NEVER;
     private long joinedMillis;
@@ -72,6 +73,7 @@ final class Presence {
             Liveness liveness) {
         this.liveness = liveness;
         this.versions = versions;
+        this.legacyFormat = new LegacyEntryFormat(membership, versions);
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -133,25 +135,20 @@ final class Presence {
         return details;
     }
 
+    private EntryFormat format() {
+        return versions.current().isBefore(ClusterVersion.V0_3) ? legacyFormat : EntryFormat.CURRENT;
+    }
+
     private Details allowedDetails() {
-        return ClusterVersion.V0_2.isBefore(versions.current()) ? details : Details.NONE;
+        return format().details(details);
     }
 
-    /// A seed that has never answered holds the cluster version back. A stop must not raise it, because that seed
-    /// can run release 0.2.
     private String software() {
-        boolean needsSuffix = allowedDetails().isEmpty() && details.has(Details.STOPPED) && allMembersKnowStops();
-        return needsSuffix ? settings.software() + Member.STOPPED_SUFFIX : settings.software();
-    }
-
-    private boolean allMembersKnowStops() {
-        return !membership.others().isEmpty()
-                && versions.findProblemOfRequest(ClusterVersion.V0_3).isEmpty();
+        return format().software(settings.software(), details);
     }
 
     private boolean hasAnnouncedStop(Member member) {
-        return member.details().has(Details.STOPPED)
-                || member.software().endsWith(Member.STOPPED_SUFFIX) && allMembersKnowStops();
+        return member.details().has(Details.STOPPED) || legacyFormat.statesStop(member);
     }
 
     /// Publishes details that have changed, or that the cluster version allows now. Called after each event.
@@ -225,7 +222,8 @@ final class Presence {
 
     // --- absent members
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() < nextCheck) {
             return;
         }
@@ -322,7 +320,8 @@ final class Presence {
                 member.origin(), reason, context.wallMillis(), 0, member.proof().withSignature(signature));
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return nextCheck;
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// One run is written at a time. Records that arrive in the meantime form the next run, so that a slow disk
 /// leads to larger runs and not to a longer queue of writes. Records also wait while the log is full, see
 /// [WriteThrottle].
-final class Publisher {
+final class Publisher implements Timed {
 
     private static final int MAX_RUN_BYTES = 256 << 10;
 
@@ -32,7 +32,7 @@ final class Publisher {
     private final Settings settings;
     private final Directory directory;
     private final Logs logs;
-    private final ReceiptCollector receipts;
+    private final ReceiptTracker receipts;
     private final WriteThrottle throttle;
     private final DiskHealth disk;
     private final Function<ClusterVersion, Rejection> requireVersion;
@@ -56,7 +56,7 @@ final class Publisher {
             Settings settings,
             Directory directory,
             Logs logs,
-            ReceiptCollector receipts,
+            ReceiptTracker receipts,
             WriteThrottle throttle,
             DiskHealth disk,
             Function<ClusterVersion, Rejection> requireVersion) {
@@ -172,7 +172,7 @@ final class Publisher {
         logs.appendOwn(directory.origin(), first, count, cost, drafts);
         if (logs.isFull()) {
             // The next records wait for the receipts of these.
-            logs.get(writtenTo).markUrgent(first + count - 1, context.now());
+            logs.get(writtenTo).demand().becameUrgent(first + count - 1, context.now());
         }
     }
 
@@ -196,7 +196,8 @@ final class Publisher {
         throttle.endWait();
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return directory.isOpen() ? throttle.alarm() : Context.NEVER;
     }
 
@@ -212,7 +213,7 @@ final class Publisher {
             int count = request.draft().count();
             waitingBytes -= cost(request);
             waitingRecords -= count;
-            context.add(new Effect.Acknowledge(request.request(), log.origin, next, count));
+            context.add(new Effect.Acknowledge(request.request(), log.origin(), next, count));
             next += count;
             receipts.await(request.request(), log, next - 1, request.quorum());
         }

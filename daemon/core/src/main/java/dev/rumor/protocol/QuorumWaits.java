@@ -66,8 +66,8 @@ final class QuorumWaits {
                 repeatedOrigins());
         waits.put(request, new Wait(request, log, number, quorum, known));
         added++;
-        log.waits++;
-        log.markUrgent(number, context.now());
+        log.demand().waitStarted();
+        log.demand().becameUrgent(number, context.now());
         return true;
     }
 
@@ -83,11 +83,11 @@ final class QuorumWaits {
     /// The last records of a log have moved to another one, with the clients that wait for them.
     void moved(OriginLog from, OriginLog to) {
         waits.replaceAll((request, wait) -> {
-            if (wait.log != from || wait.number <= to.positions.begin().number()) {
+            if (wait.log != from || wait.number <= to.begin().number()) {
                 return wait;
             }
-            from.waits--;
-            to.waits++;
+            from.demand().waitEnded();
+            to.demand().waitStarted();
             return new Wait(request, to, wait.number, wait.quorum, wait.known);
         });
     }
@@ -95,7 +95,7 @@ final class QuorumWaits {
     void cancel(long request) {
         Wait wait = waits.remove(request);
         if (wait != null) {
-            wait.log.waits--;
+            wait.log.demand().waitEnded();
         }
     }
 
@@ -131,20 +131,19 @@ final class QuorumWaits {
     /// The collector has answered that this number of members has stored the record of the wait.
     void counted(Wait wait, int members) {
         if (members >= wait.quorum.count() && isProvable(wait) && waits.remove(wait.request, wait)) {
-            wait.log.waits--;
+            wait.log.demand().waitEnded();
             context.add(new Effect.Confirm(wait.request));
         }
     }
 
     /// Release 0.2 does not report its gaps, and this node forgets those of others when it trims its log.
     private static boolean isProvable(Wait wait) {
-        return wait.number
-                > Math.max(wait.log.lastBeforeGap, wait.log.positions.begin().number());
+        return wait.number > Math.max(wait.log.lastBeforeGap(), wait.log.begin().number());
     }
 
     /// @param stored null if another node collects the receipts
     void confirm(OriginLog log, @Nullable StoredCounts stored) {
-        if (log.waits == 0) {
+        if (!log.demand().hasWaits()) {
             return;
         }
         waits.values().removeIf(wait -> {
@@ -154,7 +153,7 @@ final class QuorumWaits {
                     && isReachedWithoutGaps(wait, stored != null)
                     && isReachedByJoining(wait);
             if (isConfirmed) {
-                log.waits--;
+                log.demand().waitEnded();
                 context.add(new Effect.Confirm(wait.request));
             }
             return isConfirmed;
@@ -164,7 +163,7 @@ final class QuorumWaits {
     /// @param isCollector only the collector of the receipts learns which members have a gap
     private boolean isReachedWithoutGaps(Wait wait, boolean isCollector) {
         OriginLog log = wait.log;
-        if (wait.number > log.memberGaps.skippedByAny()) {
+        if (wait.number > log.memberGaps().skippedByAny()) {
             return true;
         }
         Stream<Member> origins = membership.all().stream()
@@ -196,14 +195,15 @@ final class QuorumWaits {
             return false; // this node does not know the size of the quorum yet
         }
         OriginLog log = wait.log;
-        boolean isCommitted = size <= log.committedMembers && log.committed >= wait.number;
+        boolean isCommitted = size <= log.commits().members() && log.commits().upTo() >= wait.number;
         boolean hasEnoughHosts = isCommitted && size <= committedHosts(log, wait.known);
-        boolean isMajority = size <= log.majorityMembers && log.majority >= wait.number;
+        boolean isMajority =
+                size <= log.commits().majorityMembers() && log.commits().majority() >= wait.number;
         // A removed member can announce a commit of members that this node does not count.
-        boolean isOfKnownList =
-                log.committedHash == membership.activeHash() || log.committedHash == wait.known.activeHash;
+        boolean isOfKnownList = log.commits().activeHash() == membership.activeHash()
+                || log.commits().activeHash() == wait.known.activeHash;
         return switch (wait.quorum.kind()) {
-            case ALL -> isCommitted && includesKnownMembers(log.committedHash, wait.known);
+            case ALL -> isCommitted && includesKnownMembers(log.commits().activeHash(), wait.known);
             case MAJORITY -> hasEnoughHosts && isOfKnownList || isMajority;
             case COUNT -> hasEnoughHosts || isMajority;
         };
@@ -212,9 +212,9 @@ final class QuorumWaits {
     /// A complete commit counts origins. This node subtracts the repeated ones that it knew at the request or knows
     /// now.
     private int committedHosts(OriginLog log, Members known) {
-        return log.committedHash == membership.activeHash()
-                ? log.committedMembers - repeatedOrigins()
-                : log.committedMembers - Math.max(repeatedOrigins(), known.repeatedOrigins);
+        return log.commits().activeHash() == membership.activeHash()
+                ? log.commits().members() - repeatedOrigins()
+                : log.commits().members() - Math.max(repeatedOrigins(), known.repeatedOrigins);
     }
 
     /// The number of active origins minus the number of their hosts.

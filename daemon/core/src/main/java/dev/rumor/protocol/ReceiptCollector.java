@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Each log has one collector: the origin, or the root of the tree. The collector counts the receipts. The other
 /// members pass them on, and take over the commits of the collector.
 @NullMarked
-final class ReceiptCollector {
+final class ReceiptCollector implements Timed {
 
     /// The confirmations of a checkpoint concern all logs, so they are collected for this time before they are counted.
     private static final long COUNT_NANOS = Duration.ofMillis(200).toNanos();
@@ -30,6 +31,8 @@ final class ReceiptCollector {
     private final boolean allowsGaps;
     private final Logs logs;
     private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
+    private final OriginLinks originLinks;
     private final Membership membership;
     private final ReceiptTable table;
     private final ReceiptSender sender;
@@ -53,6 +56,8 @@ final class ReceiptCollector {
             Settings settings,
             Logs logs,
             Routing routes,
+            Supplier<ReceiptPolicy> policy,
+            OriginLinks originLinks,
             Membership membership,
             ReceiptTable table,
             ReceiptSender sender,
@@ -64,6 +69,8 @@ final class ReceiptCollector {
         this.allowsGaps = settings.retention().whenFull() != Settings.WhenFull.REFUSE;
         this.logs = logs;
         this.routes = routes;
+        this.policy = policy;
+        this.originLinks = originLinks;
         this.membership = membership;
         this.table = table;
         this.sender = sender;
@@ -75,13 +82,9 @@ final class ReceiptCollector {
 
     /// This node has stored more records of this log, or has lost some.
     void stored(OriginLog log) {
-        log.receiptsExpectedSince = context.now();
-        if (!log.announcements.isEmpty()) {
-            List<Commit> announcements = log.announcements;
-            log.announcements = List.of();
-            receivedCommits(announcements);
-        }
-        if (routes.usesCheckpoints() && routes.collects(log.origin)) {
+        log.demand().renewed(context.now());
+        receivedCommits(log.commits().takeEarly());
+        if (policy.get().hasCheckpoints() && routes.collects(log.origin())) {
             grown.add(log); // all other members may already have confirmed these records
             countSoon();
         }
@@ -93,9 +96,9 @@ final class ReceiptCollector {
 
     /// The collector counts again. A node with a detour to the collector may have to ask for the result.
     private void expectCommit(OriginLog log) {
-        if (routes.collects(log.origin)) {
+        if (routes.collects(log.origin())) {
             changed.add(log);
-        } else if (routes.indirectMembers().contains(log.origin)) {
+        } else if (routes.indirectMembers().contains(log.origin())) {
             queries.schedule(log);
         }
     }
@@ -133,7 +136,7 @@ final class ReceiptCollector {
     void membersChanged() {
         if (membership.hasFaulty()) {
             logs.all().stream()
-                    .filter(log -> routes.collects(log.origin) && needsReceipts(log))
+                    .filter(log -> routes.collects(log.origin()) && needsReceipts(log))
                     .forEach(changed::add);
         }
         checkWaits();
@@ -147,17 +150,12 @@ final class ReceiptCollector {
     private void checkWaits() {
         hasLostLink = false;
         for (OriginLog log : waits.logs()) {
-            if (routes.collects(log.origin)) {
+            if (routes.collects(log.origin())) {
                 changed.add(log);
             } else {
                 waits.confirm(log, null);
             }
         }
-    }
-
-    /// The number of requests that wait for their confirmation.
-    int waits() {
-        return waits.size();
     }
 
     // --- receipts of other members
@@ -167,7 +165,7 @@ final class ReceiptCollector {
         for (Receipt receipt : message) {
             OriginLog log = logs.getOrCreate(receipt.origin());
             if (child != null && log != null && receipt.member().equals(receipt.origin())) {
-                log.linkToOrigin = child;
+                originLinks.heardFrom(log, child);
             }
             if (child != null && log != null) {
                 addGaps(log, receipt.member(), receipt.skipped(), receipt.upTo());
@@ -176,7 +174,7 @@ final class ReceiptCollector {
                 continue;
             }
             if (routes.collects(receipt.origin())) {
-                log.newestReceipt = Math.max(log.newestReceipt, receipt.upTo().number());
+                log.demand().receiptCollected(receipt.upTo().number());
                 changed.add(log);
             }
             sender.forward(log, receipt);
@@ -197,25 +195,25 @@ final class ReceiptCollector {
     }
 
     private void addGaps(OriginLog log, Origin member, Message.Skipped skipped, Position upTo) {
-        if (skipped.isEmpty() && log.memberGaps.skippedByAny() == 0) {
+        if (skipped.isEmpty() && log.memberGaps().skippedByAny() == 0) {
             return;
         }
         // Without a tree, any member becomes the collector when the origin is absent.
-        if ((routes.collects(log.origin) || !routes.isForwarding()) && membership.get(member) != null) {
-            log.memberGaps.add(
-                    member, skipped, upTo.number(), log.positions.begin().number());
+        if ((routes.collects(log.origin()) || !routes.isForwarding()) && membership.get(member) != null) {
+            log.memberGaps().add(member, skipped, upTo.number(), log.begin().number());
         } else {
-            log.memberGaps.addUnknown(skipped.upTo());
+            log.memberGaps().addUnknown(skipped.upTo());
         }
     }
 
     /// Another collector may have seen gaps that no member has reported to this node.
     private static void addGaps(OriginLog log, Commit commit) {
         boolean isNew = commit.isComplete()
-                && (commit.upTo().number() > log.committed
-                        || commit.upTo().number() == log.committed && commit.activeHash() != log.committedHash);
-        if (isNew || commit.skippedByAny() > log.memberGaps.skippedByAny()) {
-            log.memberGaps.addUnknown(commit.skippedByAny());
+                && (commit.upTo().number() > log.commits().upTo()
+                        || commit.upTo().number() == log.commits().upTo()
+                                && commit.activeHash() != log.commits().activeHash());
+        if (isNew || commit.skippedByAny() > log.memberGaps().skippedByAny()) {
+            log.memberGaps().addUnknown(commit.skippedByAny());
         }
     }
 
@@ -228,7 +226,7 @@ final class ReceiptCollector {
             commits.add(commit);
             OriginLog log = logs.getOrCreate(each.origin());
             if (log != null) {
-                log.memberGaps.addKnown(each.skipped().upTo());
+                log.memberGaps().addKnown(each.skipped().upTo());
                 addGaps(log, commit);
                 addGaps(log, peer, each.skipped(), each.confirmed());
             }
@@ -250,9 +248,9 @@ final class ReceiptCollector {
             if (known != null
                     && log != null
                     && (!routes.trustsForwardedReceipts()
-                            || logs.isMoved(log.origin, known.upTo())
+                            || logs.isMoved(log.origin(), known.upTo())
                             || table.isContradicted(known, each.upTo()))
-                    && !log.positions.contains(known.upTo())) {
+                    && !log.contains(known.upTo())) {
                 table.remove(known);
                 known = null;
             }
@@ -274,20 +272,14 @@ final class ReceiptCollector {
     void receivedRemovals(Member member, List<Entry> entries) {
         for (Entry entry : entries) {
             OriginLog log = logs.get(entry.origin());
-            if (entry instanceof Removal removal && log != null && removal.storedUpTo() > log.committed) {
+            if (entry instanceof Removal removal
+                    && log != null
+                    && removal.storedUpTo() > log.commits().upTo()) {
                 Position upTo = log.positionAt(removal.storedUpTo());
-                log.memberGaps.addUnknown(upTo.number()); // a removal lists no gaps
+                log.memberGaps().addUnknown(upTo.number()); // a removal lists no gaps
 
-                inferReceipts(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
+                inferReceipts(member, List.of(new Message.Stored(log.origin(), upTo, Position.START, 0, 0)));
             }
-        }
-    }
-
-    /// The logs of the member end at the same positions as those of this node. That is no receipt: a digest does not
-    /// show the gaps of a member that uses the tree, or the gaps that another collector has committed.
-    void receivedEqualDigest(Link link, Member member) {
-        if (!routes.usesCheckpoints() && member.isActive()) {
-            queries.askForOverdue(link, member);
         }
     }
 
@@ -302,7 +294,7 @@ final class ReceiptCollector {
             activeVersion = membership.activeVersion();
             table.activeMembersChanged();
             for (OriginLog log : logs.all()) {
-                log.memberGaps.retain(membership);
+                log.memberGaps().retain(membership);
                 expectCommit(log);
             }
         }
@@ -319,8 +311,8 @@ final class ReceiptCollector {
         if (membership.hasFaulty() && (allowsGaps || !membership.hasDiskFault())) {
             evaluateWithoutSmall(log);
         }
-        boolean isCurrent = log.committedVersion == membership.activeVersion();
-        if (isConfirmed || log.waits > 0 || !isCurrent || table.hasEnoughReceipts(log)) {
+        boolean isCurrent = log.commits().activeVersion() == membership.activeVersion();
+        if (isConfirmed || log.demand().hasWaits() || !isCurrent || table.hasEnoughReceipts(log)) {
             count(log);
         }
         queries.schedule(log);
@@ -333,8 +325,8 @@ final class ReceiptCollector {
         if (members == 0) {
             return;
         }
-        if (stored.storedBy(members) >= log.committed) {
-            log.committedVersion = membership.activeVersion();
+        if (stored.storedBy(members) >= log.commits().upTo()) {
+            log.commits().recounted(membership.activeVersion());
         }
         int majority = members / 2 + 1;
         commitAll(log, stored.storedBy(members), members, membership.activeHash(), true);
@@ -344,7 +336,7 @@ final class ReceiptCollector {
 
     private void evaluateWithoutSmall(OriginLog log) {
         int activeHash = membership.activeHash();
-        long known = Math.max(log.committedBy(activeHash), log.storedWithoutSmall(activeHash));
+        long known = Math.max(log.commits().upToFor(activeHash), log.commits().withoutSmallFor(activeHash));
         long upTo = Long.MAX_VALUE;
         int members = 0;
         int small = 0;
@@ -362,20 +354,13 @@ final class ReceiptCollector {
         // Unlike a small member, one with a disk fault has no copy of the records.
         boolean hasEnoughCopies = members > (membership.hasDiskFault() ? small : 0);
         if (hasEnoughCopies && small > 0 && members + small >= membership.activeMembers()) {
-            commitWithoutSmall(log, new Commit(log.origin, log.positionAt(upTo), members, activeHash, false), true);
+            commitWithoutSmall(log, new Commit(log.origin(), log.positionAt(upTo), members, activeHash, false), true);
         }
     }
 
     private void commitWithoutSmall(OriginLog log, Commit commit, boolean isAnnounced) {
-        Commit known = log.withoutSmall;
-        int activeHash = membership.activeHash();
-        if (known == null
-                || commit.upTo().number() > known.upTo().number()
-                || commit.activeHash() == activeHash && known.activeHash() != activeHash) {
-            log.withoutSmall = commit;
-            if (isAnnounced) {
-                announcer.schedule(log);
-            }
+        if (log.commits().storedByAllButSmall(commit, membership.activeHash()) && isAnnounced) {
+            announcer.schedule(log);
         }
     }
 
@@ -385,30 +370,21 @@ final class ReceiptCollector {
     /// @param activeHash see [Membership#activeHash]
     /// @param isAnnounced whether to send this to other members
     private void commitAll(OriginLog log, long upTo, int members, int activeHash, boolean isAnnounced) {
-        boolean isCurrent = activeHash == membership.activeHash();
-        boolean isConfirmed = upTo == log.committed && isCurrent && log.committedHash != activeHash;
-        if (upTo == 0 || upTo <= log.committed && !isConfirmed) {
+        if (!log.commits().isAdvancedBy(upTo, activeHash, membership.activeHash())) {
             return;
         }
         if (isAnnounced) {
             announcer.scheduleComplete(log);
         }
-        log.commit(upTo);
-        log.committedMembers = members;
-        log.committedHash = activeHash;
-        log.committedVersion = isCurrent ? membership.activeVersion() : -1;
+        int version = activeHash == membership.activeHash() ? membership.activeVersion() : CommitState.OTHER_MEMBERS;
+        log.commits().storedByAll(upTo, log.positionAt(upTo), members, activeHash, version);
         table.removeImplied(log);
     }
 
     /// This number of members, which are a majority, has stored the records up to this number.
     private void commitMajority(OriginLog log, long upTo, int members, boolean isAnnounced) {
-        boolean isLarger = upTo == log.majority && members > log.majorityMembers;
-        if (upTo > log.majority || upTo > 0 && isLarger) {
-            log.majority = upTo;
-            log.majorityMembers = members;
-            if (isAnnounced) {
-                announcer.schedule(log);
-            }
+        if (log.commits().storedByMajority(upTo, members) && isAnnounced) {
+            announcer.schedule(log);
         }
     }
 
@@ -420,10 +396,10 @@ final class ReceiptCollector {
                 addGaps(log, commit);
             }
             if (log != null && commit.upTo().number() > log.received().number()) {
-                log.announcements = newest(log.announcements, commit);
-            } else if (log != null && log.positions.contains(commit.upTo())) {
+                log.commits().announcedEarly(commit);
+            } else if (log != null && log.contains(commit.upTo())) {
                 commit(log, commit);
-                if (routes.collects(log.origin)) {
+                if (routes.collects(log.origin())) {
                     changed.add(log);
                 } else {
                     waits.confirm(log, null);
@@ -443,25 +419,15 @@ final class ReceiptCollector {
         }
     }
 
-    /// Also keeps the oldest commit of each kind, because a slow member would never reach the newest one in a
-    /// flood.
-    private static List<Commit> newest(List<Commit> known, Commit commit) {
-        List<Commit> newest = new ArrayList<>(known);
-        known.stream()
-                .filter(each ->
-                        each.isComplete() == commit.isComplete() && each.excludesSmall() == commit.excludesSmall())
-                .skip(1)
-                .forEach(newest::remove);
-        newest.add(commit);
-        return newest;
-    }
-
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= countAt) {
             countAt = Context.NEVER;
             for (OriginLog log : logs.all()) {
                 boolean isDue = hasConfirmations || grown.contains(log);
-                if (isDue && routes.collects(log.origin) && (needsReceipts(log) || log.waits > 0)) {
+                if (isDue
+                        && routes.collects(log.origin())
+                        && (needsReceipts(log) || log.demand().hasWaits())) {
                     table.removeImplied(log);
                     evaluate(log, true);
                 }
@@ -471,7 +437,8 @@ final class ReceiptCollector {
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return countAt;
     }
 }

@@ -9,12 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Asks for receipts and commits that have not arrived for a long time, because they can be lost. With [Checkpoints],
 /// the next checkpoint does this.
 @NullMarked
-final class ReceiptQueries {
+final class ReceiptQueries implements Timed {
 
     private static final long QUERY_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -24,48 +25,61 @@ final class ReceiptQueries {
     private final Context context;
     private final Logs logs;
     private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
     private final Membership membership;
     private final ReceiptTable table;
     private final Relay relay;
 
     private long queryAt = Context.NEVER;
 
-    ReceiptQueries(Context context, Logs logs, Routing routes, Membership membership, ReceiptTable table, Relay relay) {
+    ReceiptQueries(
+            Context context,
+            Logs logs,
+            Routing routes,
+            Supplier<ReceiptPolicy> policy,
+            Membership membership,
+            ReceiptTable table,
+            Relay relay) {
         this.context = context;
         this.logs = logs;
         this.routes = routes;
+        this.policy = policy;
         this.membership = membership;
         this.table = table;
         this.relay = relay;
     }
 
     void schedule(OriginLog log) {
-        if (queryAt == Context.NEVER && !routes.usesCheckpoints() && log.needsReceipts(membership.activeHash())) {
+        if (queryAt == Context.NEVER
+                && policy.get().asksForLostReceipts()
+                && log.needsReceipts(membership.activeHash())) {
             queryAt = context.now() + QUERY_NANOS;
         }
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() < queryAt) {
             return;
         }
         queryAt = Context.NEVER;
-        if (routes.usesCheckpoints()) {
+        if (!policy.get().asksForLostReceipts()) {
             return;
         }
         List<OriginLog> overdue = logs.all().stream()
-                .filter(log -> log.committedBy(membership.activeHash()) < log.expected)
+                .filter(log -> log.commits().upToFor(membership.activeHash())
+                        < log.demand().expectedUpTo())
                 .toList();
         askPeers(overdue);
         for (Origin member : routes.indirectMembers()) {
             List<Origin> queried = overdue.stream()
-                    .filter(log -> lacksReceipt(log, member) || log.origin.equals(member) && lacksCommit(log))
-                    .map(log -> log.origin)
+                    .filter(log -> lacksReceipt(log, member) || log.origin().equals(member) && lacksCommit(log))
+                    .map(OriginLog::origin)
                     .toList();
             relay.send(List.of(member), new Statements(List.of(), List.of(), queried));
         }
         for (OriginLog log : logs.all()) {
-            log.expected = log.stored().number();
+            log.demand().checked(log.stored().number());
             schedule(log);
         }
     }
@@ -86,8 +100,8 @@ final class ReceiptQueries {
     /// Asks a member that has reached the end of all logs, without waiting for the next round of questions.
     void askForOverdue(Link link, Member member) {
         List<Message.Stored> overdue = logs.all().stream()
-                .filter(log -> log.needsReceipts(membership.activeHash()) && routes.collects(log.origin))
-                .filter(log -> context.now() - log.receiptsExpectedSince >= OVERDUE_NANOS)
+                .filter(log -> log.needsReceipts(membership.activeHash()) && routes.collects(log.origin()))
+                .filter(log -> context.now() - log.demand().expectedSince() >= OVERDUE_NANOS)
                 .filter(log -> table.storedBy(member, log) < log.stored().number())
                 .map(log -> log.toStored().withoutCommit())
                 .toList();
@@ -102,16 +116,20 @@ final class ReceiptQueries {
 
     private boolean lacksReceipt(OriginLog log, Origin peer) {
         Member member = membership.get(peer);
-        return routes.collects(log.origin)
-                && (member == null ? membership.removal(peer) == null : table.storedBy(member, log) < log.expected);
+        return routes.collects(log.origin())
+                && (member == null
+                        ? membership.removal(peer) == null
+                        : table.storedBy(member, log) < log.demand().expectedUpTo());
     }
 
     /// While a member is missing, the origin can only announce a majority.
     private boolean lacksCommit(OriginLog log) {
-        return log.majority < log.expected || membership.verdicts().missing().isEmpty();
+        return log.commits().majority() < log.demand().expectedUpTo()
+                || membership.verdicts().missing().isEmpty();
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return queryAt;
     }
 }

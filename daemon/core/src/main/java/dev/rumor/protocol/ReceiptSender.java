@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// With [Checkpoints], a node sends single receipts only while a client waits for them, or while its log fills quickly.
 @NullMarked
-final class ReceiptSender {
+final class ReceiptSender implements Timed {
 
     /// Receipts for which a client waits are sent at once, but not more often than this.
     static final long URGENT_NANOS = Duration.ofMillis(5).toNanos();
@@ -44,6 +45,7 @@ final class ReceiptSender {
     private final Directory directory;
     private final Logs logs;
     private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
     private final Membership membership;
     private final ReceiptTable table;
     private final Relay relay;
@@ -67,6 +69,7 @@ final class ReceiptSender {
             Directory directory,
             Logs logs,
             Routing routes,
+            Supplier<ReceiptPolicy> policy,
             Membership membership,
             ReceiptTable table,
             Relay relay) {
@@ -75,27 +78,28 @@ final class ReceiptSender {
         this.directory = directory;
         this.logs = logs;
         this.routes = routes;
+        this.policy = policy;
         this.membership = membership;
         this.table = table;
     }
 
     /// This node has stored more records of this log, or has lost some.
     void stored(OriginLog log) {
-        if (routes.receiptLink(log.origin) == null) {
+        if (routes.receiptLink(log.origin()) == null) {
             return;
         }
-        if (routes.usesCheckpoints() && !log.isRecentlyUrgent(context.now())) {
+        if (policy.get().defersReceipt(log)) {
             deferred.add(log);
         } else {
             unsent.add(log);
-            schedule(log.isReceiptUrgent());
+            schedule(log.demand().isUrgent());
         }
     }
 
     /// This node confirms a checkpoint. Returns its receipts for the exceptions.
     List<Receipt> confirmed(List<Origin> exceptions, Function<Origin, Message.@Nullable Mark> marks) {
         deferred.removeIf(log -> {
-            Message.Mark mark = marks.apply(log.origin);
+            Message.Mark mark = marks.apply(log.origin());
             return mark == null
                     ? !log.isInVector()
                     : log.confirmed().number() <= mark.upTo().number();
@@ -103,7 +107,7 @@ final class ReceiptSender {
         bytesAtSend = logs.writtenBytes();
         table.forgetForwarded(origin -> {
             OriginLog log = logs.get(origin);
-            return log == null || !log.isRecentlyUrgent(context.now());
+            return log == null || !log.demand().isRecentlyUrgent(context.now());
         });
         return ownReceipts(exceptions);
     }
@@ -122,7 +126,7 @@ final class ReceiptSender {
                 lastNumber,
                 origin,
                 log == null ? Position.START : log.confirmed(),
-                log == null ? Message.Skipped.NONE : log.memberGaps.own());
+                log == null ? Message.Skipped.NONE : log.memberGaps().own());
     }
 
     /// Sends the receipt of another member towards the collector.
@@ -130,7 +134,7 @@ final class ReceiptSender {
         if (routes.receiptLink(receipt.origin()) != null) {
             table.markUnsent(receipt);
             unsent.add(log);
-            schedule(log.isReceiptUrgent());
+            schedule(log.demand().isUrgent());
         }
     }
 
@@ -192,21 +196,21 @@ final class ReceiptSender {
         lastNumber++;
         Map<Link, List<Receipt>> messages = new LinkedHashMap<>();
         for (OriginLog log : unsent) {
-            Link link = routes.receiptLink(log.origin);
+            Link link = routes.receiptLink(log.origin());
             if (link == null) {
                 continue;
             }
-            boolean isRelayed = routes.indirectMembers().contains(log.origin);
+            boolean isRelayed = routes.indirectMembers().contains(log.origin());
             List<Receipt> message =
                     isRelayed ? new ArrayList<>() : messages.computeIfAbsent(link, any -> new ArrayList<>());
             if (log.confirmed().number() > 0) {
-                message.add(ownReceipt(log.origin));
+                message.add(ownReceipt(log.origin()));
             }
             if (routes.trustsForwardedReceipts()) {
                 table.takeUnsent(log, message);
             }
             if (isRelayed) {
-                relay.send(List.of(log.origin), new Message.Statements(message, List.of(), List.of()));
+                relay.send(List.of(log.origin()), new Message.Statements(message, List.of(), List.of()));
             }
         }
         unsent.clear();
@@ -222,7 +226,8 @@ final class ReceiptSender {
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return sendAt;
     }
 }

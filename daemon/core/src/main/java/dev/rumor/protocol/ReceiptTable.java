@@ -120,8 +120,8 @@ final class ReceiptTable {
         if (checkpoints.hasStored(receipt.member(), log, receipt.upTo().number())) {
             return true;
         }
-        if (receipt.upTo().number() > log.committed
-                || membership.activeSince(receipt.member()) > log.committedVersion) {
+        if (receipt.upTo().number() > log.commits().upTo()
+                || membership.activeSince(receipt.member()) > log.commits().activeVersion()) {
             return false;
         }
         Member member = membership.get(receipt.member());
@@ -158,11 +158,11 @@ final class ReceiptTable {
     }
 
     void removeImplied(OriginLog log) {
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         if (others != null) {
             others.removeIf(receipt -> isImplied(receipt, log));
             if (others.newest.isEmpty()) {
-                receipts.remove(log.origin);
+                receipts.remove(log.origin());
             }
         }
     }
@@ -178,7 +178,7 @@ final class ReceiptTable {
 
     /// Returns false if no other member has sent a receipt for this log.
     boolean markAllUnsent(OriginLog log) {
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         if (others != null) {
             others.unsent.addAll(others.newest.keySet());
         }
@@ -187,7 +187,7 @@ final class ReceiptTable {
 
     /// Adds the receipts that this node still has to forward to the message. They then count as sent.
     void takeUnsent(OriginLog log, List<Receipt> message) {
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         if (others != null) {
             others.unsent.forEach(member -> message.add(others.newest.get(member)));
             others.unsent.clear();
@@ -217,15 +217,16 @@ final class ReceiptTable {
         }
         for (CheckpointTable.Group group : checkpoints.groups()) {
             long upTo = checkpoints.upTo(group.confirmed(), log);
-            if (upTo >= log.committed || group.activeSince() <= log.committedVersion) {
-                counts.add(Math.max(upTo, log.committed), group.members().size());
-            } else if (log.committedVersion < 0) {
+            if (upTo >= log.commits().upTo()
+                    || group.activeSince() <= log.commits().activeVersion()) {
+                counts.add(Math.max(upTo, log.commits().upTo()), group.members().size());
+            } else if (log.commits().activeVersion() == CommitState.OTHER_MEMBERS) {
                 counts.add(upTo, group.members().size());
             } else {
                 group.members().forEach(member -> counts.add(storedBy(member, log, null), 1));
             }
         }
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         if (others != null) {
             addReceipts(log, others, counts);
         }
@@ -258,21 +259,24 @@ final class ReceiptTable {
     /// Whether more records can be committed now. In a large cluster, this is true for few of the receipts. The
     /// others must not cost time for each member.
     boolean hasEnoughReceipts(OriginLog log) {
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         int active = membership.activeMembers();
-        boolean isMajorityComplete = log.majority >= log.stored().number();
-        if (!isMajorityComplete && 1 + (others == null ? 0 : others.countAfter(log.majority)) > active / 2) {
+        boolean isMajorityComplete = log.commits().majority() >= log.stored().number();
+        if (!isMajorityComplete
+                && 1 + (others == null ? 0 : others.countAfter(log.commits().majority())) > active / 2) {
             return true;
         }
         return 1 + (others == null ? 0 : others.newest.size()) >= active
-                && (others == null || others.slowest == null || storedBy(others.slowest, log) > log.committed);
+                && (others == null
+                        || others.slowest == null
+                        || storedBy(others.slowest, log) > log.commits().upTo());
     }
 
     /// Whether the member has got a gap in place of this record, as far as this node knows.
     boolean isSkippedBy(Member member, OriginLog log, long number) {
         return directory.isOwn(member.origin())
-                ? log.memberGaps.own().contains(number)
-                : log.memberGaps.isSkippedBy(member.origin(), number);
+                ? log.memberGaps().own().contains(number)
+                : log.memberGaps().isSkippedBy(member.origin(), number);
     }
 
     /// Whether this node knows that the member has stored this record itself, and not a gap in its place.
@@ -285,10 +289,10 @@ final class ReceiptTable {
         Origin origin = member.origin();
         if (directory.isOwn(origin)
                 || checkpoints.hasStored(origin, log, number)
-                || log.memberGaps.isKnown(origin, number, log.positions.begin().number())) {
+                || log.memberGaps().isKnown(origin, number, log.begin().number())) {
             return true;
         }
-        LogReceipts others = receipts.get(log.origin);
+        LogReceipts others = receipts.get(log.origin());
         Receipt receipt = others == null || others.inferred.contains(origin) ? null : others.newest.get(origin);
         return receipt != null
                 && receipt.upTo().number() >= number
@@ -296,7 +300,7 @@ final class ReceiptTable {
     }
 
     long storedBy(Member member, OriginLog log) {
-        return storedBy(member, log, receipts.get(log.origin));
+        return storedBy(member, log, receipts.get(log.origin()));
     }
 
     /// The number up to which this member is known to have stored the log.
@@ -306,11 +310,12 @@ final class ReceiptTable {
         if (directory.isOwn(member.origin())) {
             return log.confirmed().number();
         }
-        boolean isIncluded = member.isActive() && membership.activeSince(member.origin()) <= log.committedVersion;
-        long committed = isIncluded ? log.committed : 0;
+        boolean isIncluded = member.isActive()
+                && membership.activeSince(member.origin()) <= log.commits().activeVersion();
+        long committed = isIncluded ? log.commits().upTo() : 0;
         long known = Math.max(committed, checkpoints.upTo(checkpoints.of(member.origin()), log));
         Receipt receipt = others == null ? null : others.newest.get(member.origin());
-        return receipt != null && log.positions.contains(receipt.upTo())
+        return receipt != null && log.contains(receipt.upTo())
                 ? Math.max(known, receipt.upTo().number())
                 : known;
     }

@@ -36,7 +36,7 @@ final class Relay {
 
     /// The peer chooses the route, because the graph of this node contains no removed member.
     void sendThrough(Link link, Origin receiver, Statements statements) {
-        if (paths.isSupported()) {
+        if (paths.rules().hasDetours()) {
             context.send(link, new Relayed(directory.origin(), receiver, 0, statements, sign(statements)));
         }
     }

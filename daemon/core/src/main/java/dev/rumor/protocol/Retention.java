@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 ///
 /// Normally only committed records are removed. If the logs have almost reached their maximum size,
 /// [Settings.WhenFull] decides about the others.
-final class Retention {
+final class Retention implements Timed {
 
     private static final long MAX_AGE_CHECK_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -172,7 +172,7 @@ final class Retention {
     }
 
     private long storedWithoutFaulty(OriginLog log) {
-        return Math.max(committed(log), waitsForAll() ? 0 : log.storedWithoutSmall(membership.activeHash()));
+        return Math.max(committed(log), waitsForAll() ? 0 : log.commits().withoutSmallFor(membership.activeHash()));
     }
 
     /// The number of active members that this node cannot reach.
@@ -190,8 +190,8 @@ final class Retention {
             return any -> false;
         }
         Optional<Origin> first = logs.all().stream()
-                .filter(log -> log.received().number() > Math.max(log.committed, removableWhenFull(log)))
-                .map(log -> log.origin)
+                .filter(log -> log.received().number() > Math.max(log.commits().upTo(), removableWhenFull(log)))
+                .map(OriginLog::origin)
                 .min(Comparator.naturalOrder());
         // Without an active member, nothing is committed until one member has all records.
         return origin -> first.isEmpty() || membership.activeMembers() == 0 || origin.compareTo(first.get()) <= 0;
@@ -217,7 +217,8 @@ final class Retention {
         return log == null || log.received().number() <= removableWhenFull(log);
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return alarm;
     }
 
@@ -230,15 +231,15 @@ final class Retention {
         List<Effect.Removable> removable = new ArrayList<>();
         for (OriginLog log : logs.all()) {
             long upTo = Math.min(limit.applyAsLong(log), log.stored().number());
-            if (upTo > log.positions.begin().number()) {
-                removable.add(new Effect.Removable(log.origin, upTo));
+            if (upTo > log.begin().number()) {
+                removable.add(new Effect.Removable(log.origin(), upTo));
             }
         }
         return removable;
     }
 
     private long committed(OriginLog log) {
-        return log.committedBy(membership.activeHash());
+        return log.commits().upToFor(membership.activeHash());
     }
 
     /// Members that are too small confirm nothing, and the deletions that help them need room in the log.
@@ -252,7 +253,7 @@ final class Retention {
         boolean isTooSmall = presence.details().has(Details.TOO_SMALL);
         boolean needsMajority = limits.whenFull() == Settings.WhenFull.TRIM && isTooSmall;
         return switch (needsMajority ? Settings.WhenFull.MAJORITY : limits.whenFull()) {
-            case MAJORITY -> Math.max(log.majority, committed(log));
+            case MAJORITY -> Math.max(log.commits().majority(), committed(log));
             case REFUSE -> committed(log);
             case TRIM -> Long.MAX_VALUE;
         };
@@ -297,6 +298,6 @@ final class Retention {
 
     private boolean isEarly(Event.LogBegin trimmed) {
         OriginLog log = logs.get(trimmed.origin());
-        return log != null && trimmed.begin().number() > log.committed;
+        return log != null && trimmed.begin().number() > log.commits().upTo();
     }
 }

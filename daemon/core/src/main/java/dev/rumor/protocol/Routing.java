@@ -6,7 +6,7 @@ import dev.rumor.protocol.message.Message;
 import java.util.List;
 
 /// Decides how records and receipts travel through the cluster. No other component knows the topology.
-interface Routing {
+interface Routing extends Timed {
 
     interface Listener {
 
@@ -62,8 +62,8 @@ interface Routing {
     /// Whether this node collects the receipts for this origin, and announces which records are committed.
     boolean collects(Origin origin);
 
-    /// Whether [Checkpoints] replace most receipts.
-    boolean usesCheckpoints();
+    /// Whether the members send only differences: checkpoints replace most receipts, and summaries most lists.
+    boolean sendsDifferences();
 
     /// The link on which checkpoints arrive; null for the root.
     Link parent();
@@ -105,8 +105,4 @@ interface Routing {
     /// @param isRequested whether this node has requested them, because the link that normally delivers them was
     ///     too slow
     void recordsArrived(Link link, OriginLog log, boolean isRequested);
-
-    void expired();
-
-    long alarm();
 }

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.SendProgress.Cursor;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -18,41 +20,13 @@ import java.util.function.Predicate;
 ///
 /// For each log that a peer lacks records of, there is one [Cursor], with at most one transfer at a time. A slow
 /// peer therefore costs one position per log, and no memory for records.
-final class Sender {
+final class Sender implements Timed {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
     /// With security, the peer verifies each run of another origin. It sends no heartbeat until it has processed a
     /// message, so these messages are small.
     private static final int VERIFIED_CHUNK_BYTES = 8 << 10;
-
-    private static final int MAX_TRANSFERS_PER_LINK = 8;
-
-    /// Where the peer is in the log of an origin.
-    static final class Cursor {
-        final Link link;
-        final OriginLog log;
-
-        /// The peer has all records up to this position, or they are on the way.
-        private Position sent;
-
-        /// The last record to send; [Long#MAX_VALUE] to send new records as they arrive.
-        private final long upTo;
-
-        private boolean isForwarded;
-        private boolean isBusy;
-
-        /// Whether the cursor is in the queue, or in [Link#waiting].
-        private boolean isQueued;
-
-        private Cursor(Link link, OriginLog log, Position sent, long upTo, boolean isForwarded) {
-            this.link = link;
-            this.log = log;
-            this.sent = sent;
-            this.upTo = upTo;
-            this.isForwarded = isForwarded;
-        }
-    }
 
     /// Cursors at the same position share one transfer, so that the host reads and encodes the records once.
     private record Chunk(OriginLog log, Position after, long upTo, boolean isForwarded) {
@@ -70,7 +44,7 @@ final class Sender {
 
         @Override
         public int hashCode() {
-            return 31 * log.origin.hashCode() + after.hashCode();
+            return 31 * log.origin().hashCode() + after.hashCode();
         }
     }
 
@@ -109,22 +83,22 @@ final class Sender {
     /// @param hasThem whether the peer of another link has these records anyway
     void added(OriginLog log, Position after, Link from, boolean isForwarded, Predicate<Link> hasThem) {
         if (from != null) {
-            from.cursors.remove(log.origin);
+            from.progress().notNeeded(log.origin());
         }
         List<Cursor> cursors = new ArrayList<>();
         for (Link link : links.all()) {
             if (link != from
-                    && link.isPositionKnown
-                    && routes.sends(link, log.origin, isForwarded)
+                    && link.progress().isPositionKnown()
+                    && routes.sends(link, log.origin(), isForwarded)
                     && !hasThem.test(link)) {
-                Cursor cursor = link.cursors.get(log.origin);
-                if (cursor == null || cursor.upTo != Long.MAX_VALUE) {
-                    cursor = replaceCursor(link, log, cursor == null ? after : cursor.sent, Long.MAX_VALUE);
+                Cursor cursor = link.progress().cursor(log.origin());
+                if (cursor == null || cursor.upTo() != Long.MAX_VALUE) {
+                    cursor = replaceCursor(link, log, cursor == null ? after : cursor.sent(), Long.MAX_VALUE);
                 }
                 cursors.add(cursor);
             }
         }
-        long time = cursors.isEmpty() || isStopping || !isForwarded ? 0 : routes.collectNanos(log.origin);
+        long time = cursors.isEmpty() || isStopping || !isForwarded ? 0 : routes.collectNanos(log.origin());
         if (time == 0) {
             cursors.forEach(this::enqueue);
         } else {
@@ -133,7 +107,8 @@ final class Sender {
         }
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         if (context.now() >= collectedUntil) {
             sendCollected();
         }
@@ -151,18 +126,19 @@ final class Sender {
         collected.clear();
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return collectedUntil;
     }
 
     /// The peer has sent its version vector. From now on, this node sends it the records that it lacks.
     void positionsKnown(Link link, List<Message.Stored> vector) {
-        link.isPositionKnown = true;
+        link.progress().positionLearned();
         Map<Origin, Position> known = new LinkedHashMap<>();
         vector.forEach(each -> known.put(each.origin(), each.upTo()));
         for (OriginLog log : logs.all()) {
-            if (log.isInVector() && routes.sends(link, log.origin, routes.isForwarding())) {
-                Position upTo = known.getOrDefault(log.origin, Position.START);
+            if (log.isInVector() && routes.sends(link, log.origin(), routes.isForwarding())) {
+                Position upTo = known.getOrDefault(log.origin(), Position.START);
                 if (upTo.number() < available(log).number()) {
                     enqueue(replaceCursor(link, log, upTo, Long.MAX_VALUE));
                 }
@@ -172,9 +148,9 @@ final class Sender {
 
     /// The peer fetches the stored records that it lacks. From now on, this node sends it all later ones.
     void startAfterStored(Link link) {
-        link.isPositionKnown = true;
+        link.progress().positionLearned();
         for (OriginLog log : logs.all()) {
-            if (log.written().number() < available(log).number() && routes.sends(link, log.origin, true)) {
+            if (log.written().number() < available(log).number() && routes.sends(link, log.origin(), true)) {
                 enqueue(replaceCursor(link, log, log.written(), Long.MAX_VALUE));
             }
         }
@@ -182,17 +158,18 @@ final class Sender {
 
     /// The peer wants the new records of other logs from now on.
     void subscribed(Link link, Message.Subscribe message) {
-        Set<Origin> before = link.subscribed == null ? Collections.singleton(directory.origin()) : link.subscribed;
+        Set<Origin> before =
+                Objects.requireNonNullElse(link.route().peerSubscription(), Collections.singleton(directory.origin()));
         Set<Origin> wanted = new LinkedHashSet<>();
         message.logs().forEach(each -> wanted.add(each.origin()));
-        link.subscribed = message.isDefault() ? null : wanted;
-        if (routes.isForwarding() || !link.isPositionKnown) {
+        link.route().peerSubscribed(message.isDefault() ? null : wanted);
+        if (routes.isForwarding() || !link.progress().isPositionKnown()) {
             return;
         }
-        link.cursors.keySet().removeIf(origin -> before.contains(origin) && !wanted.contains(origin));
+        before.stream().filter(origin -> !wanted.contains(origin)).forEach(link.progress()::notNeeded);
         for (Message.Wanted each : message.logs()) {
             OriginLog log = logs.get(each.origin());
-            if (log != null && !before.contains(log.origin) && routes.sends(link, log.origin, false)) {
+            if (log != null && !before.contains(log.origin()) && routes.sends(link, log.origin(), false)) {
                 enqueue(replaceCursor(link, log, each.after(), Long.MAX_VALUE));
             }
         }
@@ -212,33 +189,29 @@ final class Sender {
         }
 
         // If the peer has not yet got everything that this node sends anyway, continue from the requested position.
-        Position end = log.positions.after(missing.upTo() - 1);
-        long upTo = link.cursors.containsKey(log.origin) || end == null ? Long.MAX_VALUE : end.number();
+        Position end = log.after(missing.upTo() - 1);
+        long upTo = link.progress().cursor(log.origin()) != null || end == null ? Long.MAX_VALUE : end.number();
         enqueue(replaceCursor(link, log, missing.after(), upTo));
     }
 
-    /// Continues from this position, instead of from the one of an earlier cursor for the same log.
     private Cursor replaceCursor(Link link, OriginLog log, Position sent, long upTo) {
-        Cursor cursor = new Cursor(link, log, sent, upTo, routes.isForwardedBy(link, log.origin));
-        link.cursors.put(log.origin, cursor);
-        return cursor;
+        return link.progress().continueAfter(log, sent, upTo, routes.isForwardedBy(link, log.origin()));
     }
 
     private void enqueue(Cursor cursor) {
-        if (!cursor.isQueued && !cursor.isBusy) {
-            cursor.isQueued = true;
+        if (cursor.wake()) {
             queue.add(cursor);
         }
     }
 
     /// The last position that this node can send. Its own records must be durable, those of others need not be.
     private Position available(OriginLog log) {
-        return directory.isOwn(log.origin) ? log.written() : log.received();
+        return directory.isOwn(log.origin()) ? log.written() : log.received();
     }
 
     /// The last record that this cursor can send now.
     private long end(Cursor cursor) {
-        return Math.min(cursor.upTo, available(cursor.log).number());
+        return Math.min(cursor.upTo(), available(cursor.log()).number());
     }
 
     // --- sending
@@ -252,25 +225,22 @@ final class Sender {
         Map<Chunk, List<Cursor>> chunks = new LinkedHashMap<>();
         while (!queue.isEmpty()) {
             Cursor cursor = queue.remove();
-            Link link = cursor.link;
-            boolean isCurrent = link.cursors.get(cursor.log.origin) == cursor;
-            if (links.get(link.id) != link) {
+            Link link = cursor.link();
+            SendProgress progress = link.progress();
+            boolean isCurrent = progress.isCurrent(cursor);
+            if (links.get(link.id()) != link) {
                 continue;
             }
-            if (isCurrent && freeTransfers(link) == 0) {
-                link.waiting.add(cursor);
-                continue;
-            }
-            cursor.isQueued = false;
-            if (isCurrent && skipGaps(cursor)) {
-                link.transfers++;
+            if (isCurrent && !progress.hasRoom()) {
+                progress.transferBlocked(cursor);
+            } else if (isCurrent && skipGaps(cursor)) {
+                progress.transferStarted(cursor);
                 receivers.add(link);
-                link.unansweredSince = Math.min(link.unansweredSince, context.now());
-                cursor.isBusy = true;
-                Chunk chunk = new Chunk(cursor.log, cursor.sent, end(cursor), cursor.isForwarded);
+                link.answerExpected(context.now());
+                Chunk chunk = new Chunk(cursor.log(), cursor.sent(), end(cursor), cursor.isForwarded());
                 chunks.computeIfAbsent(chunk, any -> new ArrayList<>()).add(cursor);
             } else {
-                link.cursors.remove(cursor.log.origin, cursor);
+                progress.exhausted(cursor);
                 resume(link);
             }
         }
@@ -281,14 +251,14 @@ final class Sender {
     /// Skips records that this node does not have any more, and reports them to the peer. Returns whether there
     /// is something to send after them.
     private boolean skipGaps(Cursor cursor) {
-        while (cursor.sent.number() < end(cursor)) {
-            Position next = cursor.log.nextReadable(cursor.sent);
+        while (cursor.sent().number() < end(cursor)) {
+            Position next = cursor.log().nextReadable(cursor.sent());
             if (next == null) {
                 return true;
             }
-            boolean isTrimmed = next.equals(cursor.log.positions.begin());
-            context.send(cursor.link, new Message.Unavailable(cursor.log.origin, cursor.sent, next, isTrimmed));
-            cursor.sent = next;
+            boolean isTrimmed = next.equals(cursor.log().begin());
+            context.send(cursor.link(), new Message.Unavailable(cursor.log().origin(), cursor.sent(), next, isTrimmed));
+            cursor.advanced(next);
         }
         return false;
     }
@@ -297,21 +267,22 @@ final class Sender {
         long reference = ++lastReference;
         transfers.put(reference, cursors);
         List<Long> receivers = new ArrayList<>(cursors.size());
-        cursors.forEach(cursor -> receivers.add(cursor.link.id));
+        cursors.forEach(cursor -> receivers.add(cursor.link().id()));
         context.add(new Effect.SendRuns(
                 reference,
                 receivers,
                 new Message.Delivery(
-                        chunk.isForwarded, chunk.log.isReceiptUrgent() && chunk.log.urgentUpTo > chunk.after.number()),
-                chunk.log.origin,
+                        chunk.isForwarded,
+                        chunk.log.demand().isUrgent() && chunk.log.demand().urgentUpTo() > chunk.after.number()),
+                chunk.log.origin(),
                 chunk.after,
-                chunk.log.positions.atOrBefore(chunk.upTo),
-                context.hasSecurity() && !directory.isOwn(chunk.log.origin) ? VERIFIED_CHUNK_BYTES : CHUNK_BYTES));
+                chunk.log.atOrBefore(chunk.upTo),
+                context.hasSecurity() && !directory.isOwn(chunk.log.origin()) ? VERIFIED_CHUNK_BYTES : CHUNK_BYTES));
     }
 
     void sent(long reference, Position upTo) {
         for (Cursor cursor : finish(reference)) {
-            cursor.sent = upTo;
+            cursor.advanced(upTo);
             enqueue(cursor);
         }
     }
@@ -320,8 +291,8 @@ final class Sender {
     /// that before, so that the next attempt skips the records.
     void notSent(long reference) {
         for (Cursor cursor : finish(reference)) {
-            if (cursor.log.nextReadable(cursor.sent) == null) {
-                cursor.link.cursors.remove(cursor.log.origin, cursor);
+            if (cursor.log().nextReadable(cursor.sent()) == null) {
+                cursor.link().progress().exhausted(cursor);
             } else {
                 enqueue(cursor);
             }
@@ -334,29 +305,22 @@ final class Sender {
             return List.of();
         }
         for (Cursor cursor : cursors) {
-            cursor.isBusy = false;
-            cursor.link.transfers--;
-            resume(cursor.link);
+            cursor.link().progress().transferEnded(cursor);
+            resume(cursor.link());
         }
         return cursors;
     }
 
     /// Continues with the next logs that wait for this link. After a partition, there can be thousands of them.
     void resume(Link link) {
-        for (int free = freeTransfers(link); free > 0 && !link.waiting.isEmpty(); free--) {
-            queue.add(link.waiting.remove());
-        }
-    }
-
-    private static int freeTransfers(Link link) {
-        return link.isFull ? 0 : MAX_TRANSFERS_PER_LINK - link.transfers;
+        link.progress().resume(queue);
     }
 
     /// Whether all records of this node were sent on all links. A peer that has just connected gets them only
     /// after it has sent its version vector.
     boolean isIdle() {
         return links.all().stream()
-                .allMatch(link -> link.cursors.isEmpty()
-                        && (link.isPositionKnown || !routes.sends(link, directory.origin(), true)));
+                .allMatch(link -> link.progress().isComplete()
+                        && (link.progress().isPositionKnown() || !routes.sends(link, directory.origin(), true)));
     }
 }

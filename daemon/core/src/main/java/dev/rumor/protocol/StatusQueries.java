@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers the question which members have stored a record, for clients and for other members.
 @NullMarked
-final class StatusQueries {
+final class StatusQueries implements Timed {
 
     private static final int MAX_NAMES = 1_000;
 
@@ -105,7 +105,8 @@ final class StatusQueries {
 
     /// The members send them at once if a client waits.
     private boolean hasSingleReceipts(OriginLog log, long record) {
-        return log.isRecentlyUrgent(context.now()) && record <= log.urgentUpTo;
+        return log.demand().isRecentlyUrgent(context.now())
+                && record <= log.demand().urgentUpTo();
     }
 
     void received(Link link, Message.StatusAnswer answer) {
@@ -118,7 +119,7 @@ final class StatusQueries {
 
     private Message.StatusAnswer status(Message.StatusQuery query) {
         OriginLog log = logs.get(query.origin());
-        boolean isSameLog = query.end().number() == 0 || log != null && log.positions.contains(query.end());
+        boolean isSameLog = query.end().number() == 0 || log != null && log.contains(query.end());
         return isSameLog ? status(query.origin(), query.record()) : UNKNOWN;
     }
 
@@ -127,11 +128,11 @@ final class StatusQueries {
         OriginLog log = logs.get(origin);
         boolean isCollected = routes.collects(origin) && !routes.isDetached();
         if (log == null
-                || !isCollected && (!isCommittedByAll(log, number) || number <= log.memberGaps.skippedByAny())
+                || !isCollected
+                        && (!isCommittedByAll(log, number)
+                                || number <= log.memberGaps().skippedByAny())
                 || number
-                        <= Math.min(
-                                log.memberGaps.skippedByAny(),
-                                log.positions.begin().number())) {
+                        <= Math.min(log.memberGaps().skippedByAny(), log.begin().number())) {
             return UNKNOWN;
         }
         List<String> missing = new ArrayList<>();
@@ -160,11 +161,12 @@ final class StatusQueries {
 
     /// A member that has become active after a commit can lack its records.
     private boolean isCommittedByAll(OriginLog log, long number) {
-        return number <= log.committed && log.committedHash == membership.activeHash();
+        return number <= log.commits().upTo() && log.commits().activeHash() == membership.activeHash();
     }
 
     /// Answers the questions to which the collector has not answered in time.
-    void expired() {
+    @Override
+    public void expired() {
         while (!delayed.isEmpty() && context.now() >= delayed.getFirst().deadline) {
             Delayed next = delayed.remove();
             next.asker.accept(status(next.query));
@@ -174,7 +176,8 @@ final class StatusQueries {
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return Math.min(
                 questions.isEmpty() ? Context.NEVER : firstQuestion().deadline,
                 delayed.isEmpty() ? Context.NEVER : delayed.getFirst().deadline);

@@ -41,10 +41,10 @@ final class Summaries {
     private final Context context;
     private final Logs logs;
     private final Membership membership;
-    private final CommitAnnouncer announcer;
+    private final ReceiptTracker receipts;
 
-    Summaries(Context context, Logs logs, Membership membership, CommitAnnouncer announcer) {
-        this.announcer = announcer;
+    Summaries(Context context, Logs logs, Membership membership, ReceiptTracker receipts) {
+        this.receipts = receipts;
         this.context = context;
         this.logs = logs;
         this.membership = membership;
@@ -71,7 +71,7 @@ final class Summaries {
                     .toList();
             context.send(link, new Message.Vector(stored, false, false, false));
             if (summary.subject() == Subject.COMMITS) {
-                announcer.sendMajorities(link, differing);
+                receipts.sendMajorities(link, differing);
             }
         }
         if (summary.isAnswerRequired()) {
@@ -81,11 +81,13 @@ final class Summaries {
 
     /// Does not depend on the member list of this node, which can differ from that of the peer for a moment.
     private static long commits(OriginLog log) {
-        long withoutSmall =
-                log.withoutSmall == null ? 0 : log.withoutSmall.upTo().number();
+        CommitState commits = log.commits();
+        Message.Commit partial = commits.withoutSmall();
+        long withoutSmall = partial == null ? 0 : partial.upTo().number();
         long hash = Hash.combine(
-                log.originHash + Math.min(log.committed, log.stored().number()), log.committedHash);
-        hash = Hash.combine(hash + Math.max(log.majority, log.committed), Math.max(withoutSmall, log.committed));
+                log.originHash() + Math.min(commits.upTo(), log.stored().number()), commits.activeHash());
+        hash = Hash.combine(
+                hash + Math.max(commits.majority(), commits.upTo()), Math.max(withoutSmall, commits.upTo()));
         return log.isInVector() ? hash : 0;
     }
 
@@ -96,7 +98,7 @@ final class Summaries {
     private Items<OriginLog> logs(Subject subject) {
         return new Items<>(
                 logs.all(),
-                log -> log.originHash,
-                log -> log.hashInVector + (subject == Subject.COMMITS ? commits(log) : 0));
+                OriginLog::originHash,
+                log -> log.hashInVector() + (subject == Subject.COMMITS ? commits(log) : 0));
     }
 }

@@ -15,6 +15,7 @@ final class Topology implements Routing {
     private final Listener listener;
     private final Mesh mesh;
     private final Tree tree;
+    private final OriginLinks originLinks;
     private Routing current;
     private List<String> kept = List.of();
 
@@ -33,8 +34,13 @@ final class Topology implements Routing {
         this.links = links;
         this.listener = listener;
         this.mesh = new Mesh(context, settings, random, directory, links, logs, membership, paths, listener);
-        this.tree = new Tree(context, settings, random, links, membership, paths, listener);
+        this.originLinks = new OriginLinks(logs);
+        this.tree = new Tree(context, settings, random, links, membership, paths, originLinks, listener);
         this.current = mesh;
+    }
+
+    OriginLinks originLinks() {
+        return originLinks;
     }
 
     @Override
@@ -52,14 +58,17 @@ final class Topology implements Routing {
         int size = membership.memberCount();
         int limit = settings.tree().minMembers();
         boolean isSmall = size <= settings.tree().maxMesh() || !settings.hasConnections();
-        if (current == mesh && !isSmall && (size > limit || links.all().stream().anyMatch(link -> link.usesTree))) {
+        if (current == mesh
+                && !isSmall
+                && (size > limit
+                        || links.all().stream().anyMatch(link -> link.route().peerUsesTree()))) {
             mesh.stop();
             current = tree;
             tree.start();
             tree.stayConnected(kept);
             listener.rerouted();
         } else if (current == tree && isSmall) {
-            links.all().forEach(link -> link.usesTree = false);
+            links.all().forEach(link -> link.route().treeEnded());
             tree.stop();
             current = mesh;
             mesh.start();
@@ -115,8 +124,8 @@ final class Topology implements Routing {
     }
 
     @Override
-    public boolean usesCheckpoints() {
-        return current.usesCheckpoints();
+    public boolean sendsDifferences() {
+        return current.sendsDifferences();
     }
 
     @Override
@@ -187,7 +196,7 @@ final class Topology implements Routing {
 
     @Override
     public void attached(Link link, Message.Attach attach) {
-        link.usesTree = true;
+
         current.attached(link, attach);
         choose();
     }

@@ -28,6 +28,7 @@ final class Tree implements Routing {
     private final Links links;
     private final Membership membership;
     private final Paths paths;
+    private final OriginLinks originLinks;
     private final Listener listener;
     private final Dials dials;
 
@@ -58,6 +59,7 @@ final class Tree implements Routing {
             Links links,
             Membership membership,
             Paths paths,
+            OriginLinks originLinks,
             Listener listener) {
         this.listener = listener;
         this.context = context;
@@ -66,6 +68,7 @@ final class Tree implements Routing {
         this.links = links;
         this.membership = membership;
         this.paths = paths;
+        this.originLinks = originLinks;
         this.dials = new Dials(context, links, membership);
     }
 
@@ -75,12 +78,12 @@ final class Tree implements Routing {
         nextCheck = context.now();
         uplinks = new Uplinks(context, settings, links, membership, paths);
         for (Link link : links.all()) {
-            link.usedAt = context.now();
-            if (link.up == TreeLink.NONE) {
+            link.route().used(context.now());
+            if (link.route().up() == TreeLink.NONE) {
                 context.send(link, new Message.Attach(TreeLink.NONE)); // see Topology
             }
             use(link, TreeLink.NONE, false);
-            if (link.down != TreeLink.NONE) {
+            if (link.route().down() != TreeLink.NONE) {
                 listener.vectorDue(link); // the peer has attached while this node used the mesh
             }
         }
@@ -112,8 +115,9 @@ final class Tree implements Routing {
         Link oldBackup = backup;
         parent = uplinks.parent();
         backup = uplinks.backup();
+        assert parent == null || parent != backup : "the parent cannot be its own backup";
         for (Link link : new Link[] {oldParent, oldBackup}) {
-            if (link != null && link != parent && link != backup && links.get(link.id) == link) {
+            if (link != null && link != parent && link != backup && links.get(link.id()) == link) {
                 use(link, TreeLink.NONE, false);
             }
         }
@@ -129,10 +133,8 @@ final class Tree implements Routing {
     }
 
     private void use(Link link, TreeLink use, boolean isDetour) {
-        boolean isNew = link.up != use;
-        if (isNew || link.isDetourUp != isDetour) {
-            link.up = use;
-            link.isDetourUp = isDetour;
+        boolean isNew = link.route().up() != use;
+        if (link.route().attached(use, isDetour)) {
             context.send(link, new Message.Attach(use, isDetour));
         }
         if (isNew) {
@@ -142,19 +144,16 @@ final class Tree implements Routing {
 
     /// Both ends send their vectors when they start to send each other records.
     private void changed(Link link) {
-        link.isPositionKnown = false;
-        link.useChangedAt = context.now();
-        link.cursors.clear();
-        if (link.up != TreeLink.NONE || link.down != TreeLink.NONE) {
+        link.progress().restart();
+        link.route().useChanged(context.now());
+        if (link.route().isAttached()) {
             listener.vectorDue(link);
         }
     }
 
     @Override
     public void attached(Link link, Message.Attach attach) {
-        boolean isNew = link.down != attach.use();
-        link.down = attach.use();
-        link.isDetourDown = attach.isDetour();
+        boolean isNew = link.route().peerAttached(attach);
         updateChildren();
         if (isNew) {
             changed(link);
@@ -163,11 +162,11 @@ final class Tree implements Routing {
 
     private void updateChildren() {
         children =
-                links.all().stream().filter(link -> link.down == TreeLink.CHILD).toList();
+                links.all().stream().filter(link -> link.route().leadsToChild()).toList();
         backupChildren = links.all().stream()
-                .filter(link -> link.down == TreeLink.BACKUP)
+                .filter(link -> link.route().down() == TreeLink.BACKUP)
                 .toList();
-        hasDetourChild = children.stream().anyMatch(link -> link.isDetourDown);
+        hasDetourChild = children.stream().anyMatch(link -> link.route().isDetourDown());
     }
 
     @Override
@@ -176,7 +175,7 @@ final class Tree implements Routing {
             listener.comparisonDue(link);
         }
         update();
-        if (link.up == TreeLink.NONE
+        if (link.route().up() == TreeLink.NONE
                 && membership.memberCount() <= settings.tree().minMembers()) {
             context.send(link, new Message.Attach(TreeLink.NONE)); // see Topology
         }
@@ -196,7 +195,7 @@ final class Tree implements Routing {
         if (isRequested) {
             uplinks.arrivedLate(link);
         } else {
-            log.linkToOrigin = link;
+            originLinks.heardFrom(log, link);
         }
     }
 
@@ -204,12 +203,7 @@ final class Tree implements Routing {
 
     @Override
     public boolean sends(Link link, Origin origin, boolean isForwarded) {
-        return isForwarded && isTreeLink(link);
-    }
-
-    /// Whether one end of the link is the parent of the other.
-    private static boolean isTreeLink(Link link) {
-        return link.up == TreeLink.CHILD || link.down == TreeLink.CHILD;
+        return isForwarded && link.route().isTreeEdge();
     }
 
     @Override
@@ -235,8 +229,9 @@ final class Tree implements Routing {
     /// Members that are closer to the root need only records that this node or its children have written.
     @Override
     public List<Link> vectorLinks(OriginLog log) {
-        boolean isFromBelow = log.origin.name().equals(settings.name())
-                || log.linkToOrigin != null && log.linkToOrigin.down == TreeLink.CHILD;
+        Link source = originLinks.towards(log);
+        boolean isFromBelow = log.origin().name().equals(settings.name())
+                || source != null && source.route().leadsToChild();
         return backup != null && isFromBelow
                 ? Stream.concat(backupChildren.stream(), Stream.of(backup))
                         .distinct()
@@ -246,7 +241,7 @@ final class Tree implements Routing {
 
     @Override
     public List<Link> memberLinks() {
-        return links.all().stream().filter(Tree::isTreeLink).toList();
+        return links.all().stream().filter(link -> link.route().isTreeEdge()).toList();
     }
 
     @Override
@@ -270,8 +265,8 @@ final class Tree implements Routing {
     }
 
     @Override
-    public boolean usesCheckpoints() {
-        return paths.isSupported();
+    public boolean sendsDifferences() {
+        return paths.rules().sendsDifferences();
     }
 
     @Override

@@ -30,9 +30,6 @@ final class Uplinks {
     /// A member without a parent waits this long for its candidates. Then it uses the links that it has.
     private static final long LAST_RESORT_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /// After so many late records, the backup replaces the parent.
-    private static final int MAX_LATE = 3;
-
     private final Context context;
     private final Settings settings;
     private final Links links;
@@ -111,13 +108,15 @@ final class Uplinks {
 
     private void rank() {
         List<Origin> nowMissing = membership.verdicts().missing();
-        if (ranked == membership.ranked() && missing.equals(nowMissing) && usesZones == paths.isSupported()) {
+        if (ranked == membership.ranked()
+                && missing.equals(nowMissing)
+                && usesZones == paths.rules().hasZones()) {
             return;
         }
         Set<Origin> excluded = new LinkedHashSet<>(nowMissing);
         missing.stream().filter(each -> !excluded.contains(each)).forEach(each -> candidates.forgive(each.name()));
         missing = nowMissing;
-        usesZones = paths.isSupported();
+        usesZones = paths.rules().hasZones();
         if (ranked != membership.ranked()) {
             ranked = membership.ranked();
             int rank = (int) ranked.stream()
@@ -165,7 +164,8 @@ final class Uplinks {
     /// A member behind NAT can visit this node at any time. It becomes a parent only if there is no other one.
     private @Nullable Link linkTo(String candidate) {
         Link link = links.to(candidate);
-        boolean isVisit = link != null && !link.isDialler && context.now() < link.connectedAt + 2 * Dials.VISIT_NANOS;
+        boolean isVisit =
+                link != null && !link.isDialler() && context.now() < link.connectedAt() + 2 * Dials.VISIT_NANOS;
         return isVisit && first != null && link != first && link != second && !isMakeshift ? null : link;
     }
 
@@ -178,7 +178,7 @@ final class Uplinks {
             first = link;
             firstSince = context.now();
             if (link != null) {
-                link.forgetLateRecords();
+                link.route().forgetLateRecords();
             }
         }
     }
@@ -207,12 +207,9 @@ final class Uplinks {
         return older.stream().anyMatch(member -> paths.isReached(member.origin()));
     }
 
-    /// Below the cluster version 0.4, a node has no detours. See [Routing#isSecondRoot].
+    /// See [Routing#isSecondRoot].
     boolean isSecondRoot() {
-        return !paths.isSupported()
-                && first == null
-                && context.now() >= firstSince + STABLE_NANOS
-                && older.stream().anyMatch(member -> !membership.isAbsent(member));
+        return first == null && paths.rules().isSecondRoot(context.now() - firstSince, older);
     }
 
     // --- events
@@ -228,7 +225,7 @@ final class Uplinks {
     /// The peer has delivered records on request, because the parent has not.
     void arrivedLate(Link link) {
         Link slow = first;
-        if (link == second && slow != null && detour == null && ++slow.lateRecords >= MAX_LATE) {
+        if (link == second && slow != null && detour == null && slow.route().countLateRecords()) {
             if (savesCrossing(slow, link)) {
                 candidates.timedOut(slow.name()); // it would otherwise become the parent again at once
             }
@@ -242,12 +239,12 @@ final class Uplinks {
         candidates.expire(lateNanos);
         Link parent = first;
         if (parent != null && (missing.contains(parent.origin()) || !paths.works(parent))) {
-            parent.unansweredSince = Math.min(parent.unansweredSince, context.now());
+            parent.answerExpected(context.now());
         }
-        if (parent == null || parent.unansweredSince == Context.NEVER || lateNanos > 0) {
+        if (parent == null || parent.unansweredSince() == Context.NEVER || lateNanos > 0) {
             return;
         }
-        if (context.now() >= parent.unansweredSince + candidates.timeoutNanos()) {
+        if (context.now() >= parent.unansweredSince() + candidates.timeoutNanos()) {
             candidates.timedOut(parent.name());
             setFirst(null);
         } else {

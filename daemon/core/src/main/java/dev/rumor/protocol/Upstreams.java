@@ -27,9 +27,6 @@ final class Upstreams {
 
     private static final long MAX_BUILD_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /// After so many late records, this node avoids the member that should have forwarded them.
-    private static final int MAX_LATE = 3;
-
     private static final long AVOID_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final Context context;
@@ -63,7 +60,7 @@ final class Upstreams {
 
     /// A peer in another zone must not send its records before this node has chosen their way.
     void linked(Link link) {
-        if (link.subscription == null && paths.isInOtherZone(link.origin())) {
+        if (link.route().subscription() == null && paths.isInOtherZone(link.origin())) {
             subscribe(link, List.of());
         }
         linkedAt = context.now();
@@ -78,8 +75,8 @@ final class Upstreams {
     /// Another link than the subscribed one has delivered records of this origin on request.
     void arrivedLate(Origin origin, Link from) {
         Link link = upstreams.get(origin);
-        if (link != null && link != from && !link.isTo(origin) && ++link.lateRecords >= MAX_LATE) {
-            link.isAvoided = true;
+        if (link != null && link != from && !link.isTo(origin) && link.route().countLateRecords()) {
+            link.route().avoid();
             avoidUntil = context.now() + AVOID_NANOS;
             invalidate();
         }
@@ -92,7 +89,7 @@ final class Upstreams {
         }
         if (context.now() >= avoidUntil) {
             avoidUntil = Context.NEVER;
-            links.all().forEach(Link::forgetLateRecords);
+            links.all().forEach(link -> link.route().forgetLateRecords());
         }
         updatedVersion = version();
         nextUpdate = context.now() + (paths.isOverloaded() ? BUILD_NANOS : UPDATE_NANOS);
@@ -166,7 +163,9 @@ final class Upstreams {
                 origins.add(link.origin()); // nothing is known that is better than this link
             }
             boolean isDefault = !needsAll && origins.equals(List.of(link.origin()));
-            if (isDefault ? link.subscription != null : !origins.equals(link.subscription)) {
+            if (isDefault
+                    ? link.route().subscription() != null
+                    : !origins.equals(link.route().subscription())) {
                 subscribe(link, isDefault ? null : origins);
             }
         }
@@ -174,7 +173,7 @@ final class Upstreams {
 
     /// @param origins null to end the subscription
     private void subscribe(Link link, @Nullable List<Origin> origins) {
-        link.subscription = origins;
+        link.route().subscribed(origins);
         List<Message.Wanted> wanted = (origins == null ? List.of(link.origin()) : origins)
                 .stream()
                         .map(origin -> new Message.Wanted(origin, logs.received(origin)))
@@ -192,7 +191,7 @@ final class Upstreams {
     }
 
     long alarm() {
-        if (!paths.isSupported()) {
+        if (!paths.rules().hasDetours()) {
             return Context.NEVER;
         }
         return updatedVersion == version() && missingSince.size() == indirect.size()

@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Asks the root of the tree how many members have the records for which clients wait with a number.
@@ -10,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// The root announces a record only when a majority or all members have stored it. Without these questions, a wait for
 /// more than a majority would not end while a member is absent. No wait would end on the smaller side of a partition.
 @NullMarked
-final class WaitPolls {
+final class WaitPolls implements Timed {
 
     /// The interval grows while no wait begins and no member changes.
     private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
@@ -21,7 +22,7 @@ final class WaitPolls {
     private static final int MAX_QUESTIONS = 32;
 
     private final Context context;
-    private final Routing routes;
+    private final Supplier<ReceiptPolicy> policy;
     private final Membership membership;
     private final QuorumWaits waits;
     private final StatusQueries queries;
@@ -30,9 +31,14 @@ final class WaitPolls {
     private long pollAt = Context.NEVER;
     private long changedAt;
 
-    WaitPolls(Context context, Routing routes, Membership membership, QuorumWaits waits, StatusQueries queries) {
+    WaitPolls(
+            Context context,
+            Supplier<ReceiptPolicy> policy,
+            Membership membership,
+            QuorumWaits waits,
+            StatusQueries queries) {
         this.context = context;
-        this.routes = routes;
+        this.policy = policy;
         this.membership = membership;
         this.waits = waits;
         this.queries = queries;
@@ -43,7 +49,7 @@ final class WaitPolls {
         long current = waits.added() + membership.version();
         changedAt = version == current ? changedAt : context.now();
         version = current;
-        if (waits.size() == 0 || !routes.usesCheckpoints() || routes.parent() == null) {
+        if (waits.size() == 0 || !policy.get().pollsCollector()) {
             pollAt = Context.NEVER;
             return;
         }
@@ -56,15 +62,16 @@ final class WaitPolls {
     }
 
     private void poll(QuorumWaits.Wait wait) {
-        Position end = wait.log().positions.after(wait.number() - 1);
+        Position end = wait.log().after(wait.number() - 1);
         if (end != null) {
             queries.ask(
-                    new Message.StatusQuery(0, wait.log().origin, wait.number(), end),
+                    new Message.StatusQuery(0, wait.log().origin(), wait.number(), end),
                     answer -> waits.counted(wait, answer.stored()));
         }
     }
 
-    long alarm() {
+    @Override
+    public long alarm() {
         return pollAt;
     }
 }

@@ -34,7 +34,7 @@ final class ZoneTransfers {
 
     /// A part of a message has arrived.
     void receiving(Link link) {
-        if (context.now() - link.partsSince >= NOTICE_NANOS && paths.isInOtherZone(link.origin())) {
+        if (context.now() - link.partsSince() >= NOTICE_NANOS && paths.isInOtherZone(link.origin())) {
             busy(link, true);
         }
     }
@@ -58,7 +58,7 @@ final class ZoneTransfers {
     boolean wouldReturn(Run run, Link link) {
         long ageMillis = context.wallMillis() - (run.clock() >>> Run.CLOCK_COUNTER_BITS);
         return routes.isForwarding()
-                && context.now() < link.useChangedAt + CATCH_UP_NANOS
+                && context.now() < link.route().changedAt() + CATCH_UP_NANOS
                 && ageMillis > PATIENCE_NANOS / 1_000_000
                 && paths.leadsIntoZoneOf(link, run.origin());
     }

@@ -328,9 +328,8 @@ class LogsTest {
         Branch branch = new Branch(A, runs.get(1).end());
         logs.move(branch);
         logs.trimmed(new Event.Trimmed(List.of(new Event.LogBegin(A, runs.get(2).end())), 1));
-        assertThat(logs.get(A).positions.begin()).isEqualTo(runs.get(0).end());
-        assertThat(logs.get(branch.target()).positions.begin())
-                .isEqualTo(runs.get(2).end());
+        assertThat(logs.get(A).begin()).isEqualTo(runs.get(0).end());
+        assertThat(logs.get(branch.target()).begin()).isEqualTo(runs.get(2).end());
     }
 
     @Test

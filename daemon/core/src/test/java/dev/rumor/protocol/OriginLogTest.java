@@ -96,7 +96,7 @@ class OriginLogTest {
         log.written(at(30));
         log.addDamaged(gap(0, 30));
         log.repairing(run(0, 10));
-        assertThat(log.positions.atOrBefore(20)).isEqualTo(at(10));
+        assertThat(log.atOrBefore(20)).isEqualTo(at(10));
     }
 
     @Test
@@ -163,7 +163,7 @@ class OriginLogTest {
         assertThat(log.received()).isEqualTo(at(50));
         assertThat(log.damaged()).containsExactly(gap(10, 20));
         assertThat(log.skipped()).isEmpty();
-        assertThat(branch.positions.begin()).isEqualTo(at(50));
+        assertThat(branch.begin()).isEqualTo(at(50));
         assertThat(branch.received()).isEqualTo(at(130));
         assertThat(branch.damaged()).containsExactly(gap(70, 80));
         assertThat(branch.skipped()).containsExactly(gap(100, 130));
@@ -194,11 +194,11 @@ class OriginLogTest {
 
     @Test
     void records_of_a_branch_are_not_committed_any_more() {
-        log.committed = 90;
-        log.majority = 100;
+        log.commits().storedByAll(90, at(90), 3, 7, 1);
+        log.commits().storedByMajority(100, 2);
         log.split(at(50), new Origin("a", 2));
-        assertThat(log.committed).isEqualTo(50);
-        assertThat(log.majority).isEqualTo(50);
+        assertThat(log.commits().upTo()).isEqualTo(50);
+        assertThat(log.commits().majority()).isEqualTo(50);
     }
 
     // --- early runs

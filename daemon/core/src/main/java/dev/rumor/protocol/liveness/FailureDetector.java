@@ -123,7 +123,7 @@ public final class FailureDetector {
         public void wentUp(Watch watch, Peer peer) {
             graph.setNeighbour(watch.member, true);
             boolean wasLost = failures.heard(watch.member);
-            boolean isSpare = !wasLost && watch.isNeighbour && graph.isReachable(watch.member);
+            boolean isSpare = !wasLost && watch.isNeighbour() && graph.isReachable(watch.member);
             newNeighbours.add(peer);
             Need need = wasLost ? Need.CORRECTION : isSpare ? Need.SPARE : Need.NEW_PATH;
             schedule.request(isSpare ? timing.spareLink() : timing.step(), need);
@@ -339,7 +339,7 @@ public final class FailureDetector {
             schedule.request(timing.step(), Need.NEW_PATH);
         }
         for (Watch watch : watches.all()) {
-            Peer peer = watch.peer;
+            Peer peer = watch.peer();
             if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded())) {
                 reports.compare(peer);
             }
@@ -370,13 +370,13 @@ public final class FailureDetector {
                 && !isOverloaded()
                 && watch.age() / timing.broken() == 1
                 && watch.roundTripMicros()
-                        < Math.min(watch.reportedMicros / 2, watch.reportedMicros - MIN_CORRECTION_MICROS);
+                        < Math.min(watch.reportedMicros() / 2, watch.reportedMicros() - MIN_CORRECTION_MICROS);
     }
 
     private Set<Origin> failingMembers() {
         Set<Origin> failing = new LinkedHashSet<>();
         for (Watch watch : watches.all()) {
-            if (watch.isNeighbour && !watch.isUp()) {
+            if (watch.isNeighbour() && !watch.isUp()) {
                 failing.add(watch.member);
             }
         }
@@ -409,7 +409,7 @@ public final class FailureDetector {
         List<Contact> contacts = new ArrayList<>();
         for (Watch watch : watches.all()) {
             if (watch.isUp()) {
-                watch.reportedMicros = watch.roundTripMicros();
+                watch.roundTripReported();
                 contacts.add(new Contact(watch.member, Report.State.HEARD, 0, 0, watch.roundTripMicros()));
             }
         }

@@ -73,7 +73,7 @@ final class ReportExchange {
     void forward(List<Report> reports, Collection<Watch> watches) {
         List<Peer> lackingAll = new ArrayList<>();
         for (Watch watch : watches) {
-            Peer peer = watch.peer;
+            Peer peer = watch.peer();
             if (peer == null || peer.isFull()) {
                 continue;
             }

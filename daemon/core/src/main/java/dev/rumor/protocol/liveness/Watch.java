@@ -15,22 +15,21 @@ final class Watch {
     final Origin member;
 
     /// Null while there is no link.
-    @Nullable
-    Peer peer;
+    private @Nullable Peer peer;
 
     /// Whether this node needs the watch because of [Rings].
-    boolean isNeighbour;
+    private boolean isNeighbour;
 
     /// Whether this node keeps the watch because no shorter links may lead to the member.
-    boolean isBridge;
+    private boolean isBridge;
 
     /// The version of the graph in which this bridge was last found necessary.
-    int necessaryIn = -1;
+    private int necessaryIn = -1;
 
-    boolean isWantedByPeer;
+    private boolean isWantedByPeer;
 
     /// The round trip in the last report of this node.
-    int reportedMicros;
+    private int reportedMicros;
 
     final HashComparison hashes = new HashComparison();
 
@@ -118,10 +117,56 @@ final class Watch {
         roundTripMicros = isShorter ? sample : roundTripMicros + (sample - roundTripMicros) / 8;
     }
 
-    void setUp(boolean up) {
-        isUp = up;
-        wasUp |= up;
+    void wentUp() {
+        assert !isUp : "the watch is up already";
+        isUp = true;
+        wasUp = true;
         changedAt = clock.now();
+    }
+
+    void wentDown() {
+        assert isUp : "the watch is down already";
+        isUp = false;
+        changedAt = clock.now();
+    }
+
+    /// A silent member wants nothing, and a bridge needs a link.
+    void fellSilent() {
+        assert !isUp : "a silent watch is down";
+        isWantedByPeer = false;
+        isBridge &= peer != null;
+    }
+
+    void becameNeighbour() {
+        isNeighbour = true;
+    }
+
+    /// A working watch remains as a bridge, because it can be the only way to the member.
+    void replacedAsNeighbour() {
+        assert isNeighbour : "only a neighbour can be replaced";
+        isNeighbour = false;
+        isBridge |= isUp;
+    }
+
+    void becameBridge() {
+        isBridge = true;
+    }
+
+    /// Ends the bridge if other links lead to the member.
+    void releaseBridge(Graph graph) {
+        if (!isBridge || isNeighbour) {
+            return;
+        }
+        if (!isUp) {
+            isBridge = graph.needsUpdate() || !graph.isReachable(member);
+        } else if (age() >= timing.timeout() && necessaryIn != graph.version()) {
+            necessaryIn = graph.version();
+            isBridge = !graph.hasShorterLinksTo(member);
+        }
+    }
+
+    void roundTripReported() {
+        reportedMicros = roundTripMicros;
     }
 
     /// Whether the watch has never been up, and still has time for it.
@@ -184,5 +229,26 @@ final class Watch {
 
     int roundTripMicros() {
         return roundTripMicros;
+    }
+
+    int reportedMicros() {
+        return reportedMicros;
+    }
+
+    @Nullable
+    Peer peer() {
+        return peer;
+    }
+
+    boolean isNeighbour() {
+        return isNeighbour;
+    }
+
+    boolean isBridge() {
+        return isBridge;
+    }
+
+    boolean isWantedByPeer() {
+        return isWantedByPeer;
     }
 }

@@ -98,7 +98,7 @@ final class Watches {
                 chosen.add(candidate);
                 Watch watch = getOrCreate(candidate);
                 boolean isNew = !watch.isUp() && !watch.isWanted();
-                watch.isNeighbour = true;
+                watch.becameNeighbour();
                 if (isNew) {
                     beat(watch);
                 }
@@ -108,9 +108,8 @@ final class Watches {
             }
         }
         for (Watch watch : watches.values()) {
-            if (watch.isNeighbour && !chosen.contains(watch.member)) {
-                watch.isNeighbour = false;
-                watch.isBridge |= watch.isUp();
+            if (watch.isNeighbour() && !chosen.contains(watch.member)) {
+                watch.replacedAsNeighbour();
             }
         }
     }
@@ -125,27 +124,15 @@ final class Watches {
 
     void bridge(Peer peer) {
         Watch watch = getOrCreate(peer.origin());
-        watch.isBridge = true;
+        watch.becameBridge();
         beat(watch);
     }
 
     /// The bridges that still wait for their first round trip.
     long openBridges() {
         return watches.values().stream()
-                .filter(each -> each.isBridge && !each.isUp() && each.age() < timing.suspicion() / 2)
+                .filter(each -> each.isBridge() && !each.isUp() && each.age() < timing.suspicion() / 2)
                 .count();
-    }
-
-    private void releaseBridge(Watch watch) {
-        if (!watch.isBridge || watch.isNeighbour) {
-            return;
-        }
-        if (!watch.isUp()) {
-            watch.isBridge = graph.needsUpdate() || !graph.isReachable(watch.member);
-        } else if (watch.age() >= timing.timeout() && watch.necessaryIn != graph.version()) {
-            watch.necessaryIn = graph.version();
-            watch.isBridge = !graph.hasShorterLinksTo(watch.member);
-        }
     }
 
     /// Whether this node starts a watch that only the member wants. All members of a mesh ask a node that they miss
@@ -175,7 +162,7 @@ final class Watches {
     /// The watch goes down with the next [#checkSilence], because a new link can replace this one in the same event.
     void unlinked(Peer peer) {
         Watch watch = watches.get(peer.origin());
-        if (watch != null && watch.peer == peer) {
+        if (watch != null && watch.peer() == peer) {
             watch.use(null);
         }
     }
@@ -187,14 +174,14 @@ final class Watches {
         }
         Watch watch = getOrCreate(peer.origin());
         boolean works = watch.received(heartbeat, start);
-        if (!watch.isWanted() && !watch.isWantedByPeer) {
+        if (!watch.isWanted() && !watch.isWantedByPeer()) {
             return true;
         }
         boolean hasChanged = works != watch.isUp();
         if (hasChanged && !works) {
             goDown(watch, true);
         } else if (hasChanged) {
-            watch.setUp(true);
+            watch.wentUp();
         }
         if (heartbeat.hearing() != Hearing.BOTH_WAYS || !works) {
             beat(watch);
@@ -207,7 +194,7 @@ final class Watches {
 
     private void goDown(Watch watch, boolean isLost) {
         if (watch.isUp()) {
-            watch.setUp(false);
+            watch.wentDown();
             listener.wentDown(watch, isLost);
         }
     }
@@ -230,8 +217,7 @@ final class Watches {
         for (Watch watch : watches.values()) {
             if (watch.isSilent()) {
                 goDown(watch, true);
-                watch.isWantedByPeer = false;
-                watch.isBridge &= watch.peer != null;
+                watch.fellSilent();
             }
         }
     }
@@ -239,7 +225,7 @@ final class Watches {
     /// Ends the watches that nobody wants, and lets the node connect to the members of the others.
     void endUnwanted() {
         for (Watch watch : List.copyOf(watches.values())) {
-            if (!watch.isWanted() && !watch.isWantedByPeer) {
+            if (!watch.isWanted() && !watch.isWantedByPeer()) {
                 beat(watch); // the peer may not know yet that this node does not want it either
                 watches.remove(watch.member);
                 hasChangedMembers = true;
@@ -261,14 +247,14 @@ final class Watches {
                 watch.await();
             }
             if (!overload.isOverloaded()) {
-                releaseBridge(watch);
+                watch.releaseBridge(graph);
             }
             beat(watch);
         }
     }
 
     private void beat(Watch watch) {
-        Peer peer = watch.peer;
+        Peer peer = watch.peer();
         if (peer != null) {
             network.send(List.of(peer), watch.heartbeat(start, announcedTimeout, reportsHash, overload.isSlow()));
         }
@@ -276,7 +262,7 @@ final class Watches {
 
     /// Whether a neighbour still has time for its first heartbeat.
     boolean awaitsNeighbour() {
-        return watches.values().stream().anyMatch(each -> each.isNeighbour && each.isAwaited());
+        return watches.values().stream().anyMatch(each -> each.isNeighbour() && each.isAwaited());
     }
 
     /// The time until which all watches that are up have delivered data.

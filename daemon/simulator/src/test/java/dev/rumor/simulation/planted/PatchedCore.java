@@ -101,6 +101,7 @@ final class PatchedCore {
     private final class PatchedClassLoader extends ClassLoader {
         private PatchedClassLoader() {
             super(PatchedCore.class.getClassLoader());
+            setDefaultAssertionStatus(true);
         }
 
         @Override

@@ -32,8 +32,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node delivers the same records to readers more than once",
                     1,
                     "protocol/Logs.java",
-                    "log.delivered = upTo.number();",
-                    "log.delivered = Math.min(log.delivered, upTo.number());"),
+                    "log.deliveredUpTo(upTo.number());",
+                    "log.deliveredUpTo(Math.min(log.delivered(), upTo.number()));"),
             new PlantedBug(
                     "a removed member returns to the member list",
                     128,
@@ -80,14 +80,14 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
                     "protocol/ReceiptTable.java",
-                    "if (upTo >= log.committed || group.activeSince() <= log.committedVersion) {",
+                    "if (upTo >= log.commits().upTo() || group.activeSince() <= log.commits().activeVersion()) {",
                     "if (upTo >= 0) {"),
             new PlantedBug(
                     "a node trims records that only a majority has stored",
                     11,
                     "protocol/Retention.java",
                     "trim(normal, removable(this::committed),",
-                    "trim(normal, removable(log -> log.majority),"),
+                    "trim(normal, removable(log -> log.commits().majority()),"),
             new PlantedBug(
                     "a node removes old records only once",
                     82,
@@ -98,7 +98,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node reports damaged records as trimmed, so that others give them up",
                     29,
                     "protocol/Sender.java",
-                    "boolean isTrimmed = next.equals(cursor.log.positions.begin());",
+                    "boolean isTrimmed = next.equals(cursor.log().begin());",
                     "boolean isTrimmed = next.number() > 0;"),
             new PlantedBug(
                     "a node does not answer requests for records that follow the end of its log",
@@ -123,8 +123,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node mistakes a second connection to a process for another process with the same name",
                     2,
                     "protocol/Links.java",
-                    "known.hello.process() != link.hello.process()",
-                    "known.hello.process() == link.hello.process()"),
+                    "known.hello().process() != link.hello().process()",
+                    "known.hello().process() == link.hello().process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
                     39,
@@ -172,13 +172,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     53,
                     "protocol/Retention.java",
                     "trim(normal, removable(this::committed),",
-                    "trim(normal, removable(log -> logs.isFull() ? log.majority : committed(log)),"),
+                    "trim(normal, removable(log -> logs.isFull() ? log.commits().majority() : committed(log)),"),
             new PlantedBug(
                     "a node considers all its records sent after it has sent a part of them",
                     5,
                     "protocol/Sender.java",
-                    "cursor.sent = upTo;",
-                    "cursor.sent = available(cursor.log);"),
+                    "cursor.advanced(upTo);",
+                    "cursor.advanced(available(cursor.log()));"),
             new PlantedBug(
                     "a member of the tree chooses a parent that has joined later",
                     13,
@@ -260,6 +260,6 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node does not announce on its open links that the cluster version has risen",
                     147,
                     "protocol/Links.java",
-                    "if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {",
-                    "if (!link.isHelloSent) {"));
+                    "if (!link.handshake().hasStated(versions.current())) {",
+                    "if (!link.handshake().isHelloSent()) {"));
 }

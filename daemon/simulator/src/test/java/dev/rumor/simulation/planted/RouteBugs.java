@@ -40,7 +40,7 @@ final class RouteBugs {
                     "routes: the root ignores the exceptions of a checkpoint",
                     1,
                     "protocol/CheckpointTable.java",
-                    "list == null || statement.exceptions.contains(log.origin)",
+                    "list == null || statement.exceptions.contains(log.origin())",
                     "list == null"),
             new PlantedBug(
                     "routes: a confirmation counts for later checkpoints",
