@@ -13,6 +13,7 @@ import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.DoctorCodec.Overdue;
 import java.time.Instant;
@@ -50,7 +51,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
                     .or(() -> lag(state, overdue))
                     .ifPresent(findings::add);
         }
-        Stream.of(disk, recordLog(state), undecodable(), security.flatMap(this::certificate))
+        Stream.of(disk, recordLog(state), undecodable(), silentSeeds(state), security.flatMap(this::certificate))
                 .flatMap(Optional::stream)
                 .forEach(findings::add);
         // A faulty disk also explains why its files could not be checked.
@@ -143,6 +144,23 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
                         "version",
                         "it cannot decode the writes of " + ClusterFindings.names(writers),
                         "upgrade it");
+    }
+
+    /// A seed that has not answered can run an old release. A node that is alone keeps its version in any case.
+    private Optional<Finding> silentSeeds(NodeState state) {
+        List<String> seeds = keys.awaitedSeeds();
+        ClusterVersion version = state.status().clusterVersion();
+        boolean isHeldBack = !seeds.isEmpty()
+                && state.status().members().size() > 1
+                && version.isBefore(ClusterVersion.allowedBy(state.settings().software()));
+        return isHeldBack
+                ? found(
+                        WARNING,
+                        "version",
+                        "it keeps the cluster version at " + version + ", because it has no answer from "
+                                + ClusterFindings.names(seeds),
+                        "start these seeds or remove them from --seeds, or give --first to one node of a new cluster")
+                : Optional.empty();
     }
 
     private Optional<Finding> certificate(NodeSecurity credentials) {

@@ -10,6 +10,8 @@ import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.DoctorCodec.Overdue;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,29 @@ class OwnFindingsTest {
             await().untilAsserted(() -> assertThat(node.doctor().findings())
                     .extracting(Finding::severity)
                     .containsExactly(Finding.Severity.CRITICAL));
+        }
+    }
+
+    @Test
+    void aSilentSeedThatKeepsTheClusterVersionLowIsNamed() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+                TestNodes nodes = new TestNodes()) {
+            String seed = "127.0.0.1:" + silent.getLocalPort();
+            Rumor first = nodes.start("n1", Map.of("seeds", seed));
+            nodes.start("n2", Map.of("seeds", seed + "," + TestNodes.address(first)));
+
+            await().untilAsserted(() -> assertThat(first.doctor().findings())
+                    .filteredOn(each ->
+                            each.kind().equals("version") && each.member().equals("n1"))
+                    .singleElement()
+                    .extracting(Finding::message)
+                    .asString()
+                    .contains(seed, "cluster version at 0.2"));
+
+            nodes.start("n3", Map.of("seeds", TestNodes.address(first), "first", "true"));
+            await().untilAsserted(() -> assertThat(first.doctor().findings())
+                    .extracting(Finding::kind)
+                    .doesNotContain("version"));
         }
     }
 }
