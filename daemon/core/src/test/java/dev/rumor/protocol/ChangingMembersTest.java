@@ -12,16 +12,21 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Receipts, commits and comparisons after a member has joined or left.
-class ChangingMembersTest {
+class ChangingMembersTest extends BothVersions {
 
-    private final ScriptedPeers peers = new ScriptedPeers();
+    private final ScriptedPeers peers = new ScriptedPeers(started("node"));
     private final TestHost host = peers.host;
+
+    ChangingMembersTest(ClusterVersion version) {
+        super(version);
+    }
 
     private Message.Digest nextDigest() {
         host.effects.clear();

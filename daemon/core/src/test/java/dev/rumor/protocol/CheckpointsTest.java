@@ -1,7 +1,12 @@
 package dev.rumor.protocol;
 
+import static dev.rumor.protocol.ScriptedPeers.A;
+import static dev.rumor.protocol.ScriptedPeers.B;
+import static dev.rumor.protocol.ScriptedPeers.C;
+import static dev.rumor.protocol.ScriptedPeers.older;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -16,8 +21,7 @@ class CheckpointsTest {
     private final TestHost second = start("c");
 
     private static TestHost start(String name) {
-        return TestHost.started(
-                Settings.of(name, "test", List.of(name + ":1"), false, "0.4.0").withTree(new Settings.Tree(2, 4)));
+        return TestHost.started(TestHost.settings(name).withTree(new Settings.Tree(2, 4)));
     }
 
     private void pass(int seconds) {
@@ -41,5 +45,27 @@ class CheckpointsTest {
         root.handle(new Event.Trimmed(List.of(new Event.LogBegin(root.origin(), end)), root.storedBytes()));
         pass(10);
         assertThat(root.sent(Message.Checkpoint.class)).isEqualTo(before);
+    }
+
+    @Test
+    void a_new_parent_gets_a_confirmation_for_records_that_were_committed_without_this_node() {
+        ScriptedPeers peers = new ScriptedPeers(start("node"));
+        Run run = TestHost.run(C, Position.START, 10, 1, 5);
+        peers.connect(A);
+        peers.sendEntries(A, older(A), older(B));
+        peers.sendRuns(A, run);
+        peers.commit(A, run, A, B);
+        peers.pass(10);
+
+        peers.host.handle(new Event.Disconnected(A.tag()));
+        peers.connect(B);
+        peers.pass(10);
+
+        peers.send(B, new Message.Checkpoint(7, true, List.of(new Message.Mark(C, run.end(), 0))));
+        peers.pass(1);
+
+        assertThat(peers.sentTo(B, Message.CheckpointReceipts.class))
+                .flatMap(Message.CheckpointReceipts::receipts)
+                .containsExactly(new Message.CheckpointReceipt(7, List.of(Hash.of(peers.host.origin())), List.of()));
     }
 }

@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,15 +17,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The log of a removed member, in a cluster whose records never reach the limits for size and age.
-class ClosedLogsTest {
+class ClosedLogsTest extends BothVersions {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration LONG = Duration.ofMinutes(25);
     private static final Origin FORMER = new Origin("job", 1);
     private static final Run RUN = TestHost.run(FORMER, Position.START, 1, 1, 10);
 
-    private final TestHost one = TestHost.started("a");
-    private final TestHost other = TestHost.started("b");
+    private final TestHost one = started("a");
+    private final TestHost other = started("b");
+
+    ClosedLogsTest(ClusterVersion version) {
+        super(version);
+    }
 
     @BeforeEach
     void connect() {
@@ -113,9 +118,9 @@ class ClosedLogsTest {
 
     @Test
     void a_restarted_node_forgets_an_empty_log_without_a_removal() {
-        TestHost host = new TestHost(TestHost.settings("c"));
+        TestHost host = new TestHost(settings("c"));
         Event.StoredLog log = new Event.StoredLog(FORMER, RUN.end(), List.of(), List.of(), List.of());
-        host.handle(new Event.Started(
+        host.start(new Event.Started(
                 Optional.empty(), 1, List.of(log), 0, laterRemovals(Removal.MAX_KEPT), TestHost.WALL_MILLIS));
         TestHost.pass(LONG, host);
         assertThat(host.effects(Effect.Forget.class)).containsExactly(new Effect.Forget(FORMER));

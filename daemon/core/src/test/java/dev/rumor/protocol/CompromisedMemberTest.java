@@ -14,6 +14,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A valid member attacks another one while the third member is stopped.
-class CompromisedMemberTest {
+class CompromisedMemberTest extends BothVersions {
 
     /// The link between the attacker and the victim.
     private static final long LINK = 1;
@@ -33,6 +34,10 @@ class CompromisedMemberTest {
     private TestHost attacker;
     private TestHost stopped;
 
+    CompromisedMemberTest(ClusterVersion version) {
+        super(version);
+    }
+
     @BeforeEach
     void startWithSecret() {
         start(false, TRIM_AT_ONCE);
@@ -40,9 +45,9 @@ class CompromisedMemberTest {
 
     private void start(boolean hasAuthority, Settings.Retention retention) {
         victim = TestHost.secured(
-                TestHost.settings("victim").withRetention(retention), new TestSignatures("victim", hasAuthority));
-        attacker = TestHost.secured(TestHost.settings("attacker"), new TestSignatures("attacker", hasAuthority));
-        stopped = TestHost.secured(TestHost.settings("stopped"), new TestSignatures("stopped", hasAuthority));
+                settings("victim").withRetention(retention), new TestSignatures("victim", hasAuthority));
+        attacker = TestHost.secured(settings("attacker"), new TestSignatures("attacker", hasAuthority));
+        stopped = TestHost.secured(settings("stopped"), new TestSignatures("stopped", hasAuthority));
         TestHost.connect(LINK, attacker, victim);
         TestHost.connect(2, stopped, victim);
         TestHost.connect(3, stopped, attacker);
@@ -86,7 +91,8 @@ class CompromisedMemberTest {
     }
 
     private Member forgedMember(Origin origin) {
-        Member member = new Member(origin, Member.MAX_VERSION, true, 1, false, List.of("attacker:1"), "");
+        Member member =
+                new Member(origin, Member.MAX_VERSION, true, 1, false, List.of("attacker:1"), TestHost.SOFTWARE);
         return member.withProof(attacker.signatures.sign(member.statement("test")));
     }
 
@@ -236,7 +242,7 @@ class CompromisedMemberTest {
             victim.handle(new Event.EvictRequested(
                     1, each.origin().name(), true, TestSignatures.ADMIN + "evict test " + each.origin()));
         }
-        TestHost joining = TestHost.secured(TestHost.settings("joining"), new TestSignatures("joining", false));
+        TestHost joining = TestHost.secured(settings("joining"), new TestSignatures("joining", false));
         TestHost.connect(4, joining, victim);
         TestHost.pass(Duration.ofSeconds(30), victim, joining);
 
@@ -270,7 +276,7 @@ class CompromisedMemberTest {
 
     @Test
     void an_admin_can_remove_a_member_and_free_its_name() {
-        TestHost successor = TestHost.secured(TestHost.settings("stopped"), new TestSignatures("new key", false));
+        TestHost successor = TestHost.secured(settings("stopped"), new TestSignatures("new key", false));
         attacker.handle(
                 new Event.EvictRequested(1, "stopped", false, TestSignatures.ADMIN + "evict test " + stopped.origin()));
         pass(1);
@@ -282,7 +288,7 @@ class CompromisedMemberTest {
     @Test
     void it_cannot_connect_under_the_name_of_another_member() {
         for (String name : List.of("stopped", "victim")) {
-            TestHost.connect(name.length(), TestHost.secured(TestHost.settings(name), attacker.signatures), victim);
+            TestHost.connect(name.length(), TestHost.secured(settings(name), attacker.signatures), victim);
         }
         assertThat(victim.effects(Warn.class))
                 .extracting(Warn::kind)
@@ -382,7 +388,8 @@ class CompromisedMemberTest {
     void a_member_stops_if_a_copy_with_its_key_keeps_replacing_it() {
         for (int tag = 1; tag <= 3; tag++) {
             assertThat(victim.effects(Effect.Stop.class)).isEmpty();
-            Member copy = new Member(new Origin("victim", tag), 1, true, 1, false, List.of("copy:1"), "");
+            Member copy =
+                    new Member(new Origin("victim", tag), 1, true, 1, false, List.of("copy:1"), TestHost.SOFTWARE);
             Removal removal = new Removal(victim.origin(), Removal.Reason.REPLACED, 1, 0, victim.signatures.sign(""));
             pass(10);
             TestHost.connect(10 + tag, attacker, victim);

@@ -3,16 +3,22 @@ package dev.rumor.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// When a starting node stops asking its seeds about its directory.
-class DirectoryTest {
+class DirectoryTest extends BothVersions {
 
     private static final Origin PEER = new Origin("peer", 1);
 
-    private final TestHost host = TestHost.started(Settings.of("node", "test", List.of("node:1"), true, "1.0"));
+    private final TestHost host = TestHost.started(
+            Settings.of("node", "test", List.of("node:1"), true, version.asLimitOf(TestHost.SOFTWARE)));
     private final ScriptedPeers peers = new ScriptedPeers(host);
+
+    DirectoryTest(ClusterVersion version) {
+        super(version);
+    }
 
     private boolean isOpen() {
         return !host.effects(Effect.Ready.class).isEmpty();

@@ -3,7 +3,6 @@ package dev.rumor.protocol;
 import static dev.rumor.protocol.ScriptedPeers.A;
 import static dev.rumor.protocol.ScriptedPeers.B;
 import static dev.rumor.protocol.ScriptedPeers.C;
-import static dev.rumor.protocol.ScriptedPeers.SETTINGS;
 import static dev.rumor.protocol.ScriptedPeers.older;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +19,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A node requests missing records from the right peer, and soon after the network has recovered.
-class FetcherTest {
+class FetcherTest extends BothVersions {
 
     private static final Run FIRST = TestHost.run(C, Position.START, 10, 1, 5);
     private static final Position END = new Position(20, 1);
 
-    private final ScriptedPeers peers = new ScriptedPeers();
+    private final ScriptedPeers peers = new ScriptedPeers(started("node"));
 
-    FetcherTest() {
+    FetcherTest(ClusterVersion version) {
+        super(version);
         peers.connect(A, B);
     }
 
@@ -83,8 +84,8 @@ class FetcherTest {
         Event.StoredLog log =
                 new Event.StoredLog(A, Position.START, List.of(new Position(10, 1)), List.of(), List.of());
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        ScriptedPeers full = new ScriptedPeers(new TestHost(SETTINGS.withRetention(retention)));
-        full.host.handle(new Event.Started(Optional.of(own), 0, List.of(log), 5_000, joining, TestHost.WALL_MILLIS));
+        ScriptedPeers full = new ScriptedPeers(new TestHost(settings("node").withRetention(retention)));
+        full.host.start(new Event.Started(Optional.of(own), 0, List.of(log), 5_000, joining, TestHost.WALL_MILLIS));
         full.connect(A);
 
         full.offer(A, C, END);

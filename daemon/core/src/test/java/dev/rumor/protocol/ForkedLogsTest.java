@@ -2,7 +2,6 @@ package dev.rumor.protocol;
 
 import static dev.rumor.protocol.ScriptedPeers.A;
 import static dev.rumor.protocol.ScriptedPeers.B;
-import static dev.rumor.protocol.ScriptedPeers.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.cluster.Branch;
@@ -11,21 +10,26 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// A log has two continuations, and a write, a gap or damage meets the fork.
-class ForkedLogsTest {
+class ForkedLogsTest extends BothVersions {
 
-    private ScriptedPeers peers = new ScriptedPeers();
+    private ScriptedPeers peers = new ScriptedPeers(started("node"));
+
+    ForkedLogsTest(ClusterVersion version) {
+        super(version);
+    }
 
     @Test
     void a_second_branch_during_a_write_does_not_block_the_first_one() {
         Origin own = new Origin("node", 7);
         Branch first = new Branch(own, new Position(5, 5));
-        peers = new ScriptedPeers(new TestHost(SETTINGS));
-        peers.host.handle(new Event.Started(Optional.of(own), 0, List.of(), 0, List.of(first), TestHost.WALL_MILLIS));
+        peers = new ScriptedPeers(new TestHost(settings("node")));
+        peers.host.start(new Event.Started(Optional.of(own), 0, List.of(), 0, List.of(first), TestHost.WALL_MILLIS));
         peers.connect(A);
         receiveDuringAWrite(new Branch(own, new Position(6, 6)));
         peers.host.isDiskBlocked = false;

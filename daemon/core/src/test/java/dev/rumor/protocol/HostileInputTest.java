@@ -11,6 +11,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,11 +23,15 @@ import org.junit.jupiter.api.Test;
 
 /// Peers can send anything that their messages can express. The node must not throw an exception, must not stop
 /// without a documented reason, and must not use more memory than its limits allow.
-class HostileInputTest {
+class HostileInputTest extends BothVersions {
 
-    private static final int SEEDS = 50;
+    private static final int SEEDS = Integer.getInteger("hostile.seeds", 50);
     private static final int MESSAGES = 400;
     private static final Quorum TWO = Quorum.of(2);
+
+    HostileInputTest(ClusterVersion version) {
+        super(version);
+    }
 
     // --- random messages
 
@@ -53,11 +58,13 @@ class HostileInputTest {
                         Message.Unavailable.class);
     }
 
-    private static void sendRandomMessages(int seed, Set<Class<?>> reached) {
-        Settings settings = TestHost.settings("victim")
+    private void sendRandomMessages(int seed, Set<Class<?>> reached) {
+        boolean canRise = version.isBefore(TestHost.NEWEST) && seed % 5 == 0;
+        Settings mesh = TestHost.settings("victim", canRise ? TestHost.NEWEST : version)
                 .withRetention(
                         new Settings.Retention(2_000, 8_000, Duration.ZERO, Settings.WhenFull.values()[seed % 3]));
-        TestHost host = TestHost.started(seed % 2 == 0 ? settings : settings.withTree(new Settings.Tree(3, 2)));
+        Settings settings = seed % 2 == 0 ? mesh : mesh.withTree(new Settings.Tree(3, 2));
+        TestHost host = canRise ? TestHost.startedAtOldestVersion(settings) : TestHost.started(settings);
         RandomMessages messages = new RandomMessages(host, seed);
         long links = 0;
         List<Event> history = new ArrayList<>();
@@ -72,7 +79,7 @@ class HostileInputTest {
                 host.handle(history.getLast());
                 TestHost.pass(Duration.ofMillis(messages.random.nextInt(10) == 0 ? 3_000 : 1), host);
                 host.node.status();
-            } catch (RuntimeException exception) {
+            } catch (RuntimeException | AssertionError exception) {
                 throw new AssertionError("seed " + seed + ", event " + k + ": " + history.getLast(), exception);
             }
         }
@@ -100,12 +107,11 @@ class HostileInputTest {
 
     // --- single messages
 
-    private final TestHost host = TestHost.started("victim");
+    private final TestHost host = started("victim");
 
     /// Connects a peer that the node accepts.
     private void connect(long link, String name) {
-        host.handle(new Event.Connected(link, false));
-        send(link, new Message.Hello("test", Message.PROTOCOL, new Origin(name, 1), link, 1, false, 0, ""));
+        host.connectScripted(link, new Origin(name, 1));
     }
 
     private List<Effect> send(long link, Message message) {
@@ -301,6 +307,7 @@ class HostileInputTest {
             send(link, new Message.Fetch(List.of(new Message.Missing(host.origin(), Position.START, 5))));
             host.handle(new Event.Disconnected(link));
         }
+        TestHost.pass(Duration.ofSeconds(3), host); // the failure detector ends its probe
         assertThat(count(Link.class)).isZero();
         assertWorks();
     }

@@ -21,9 +21,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// The behaviour that hosts and clients see, in clusters of one to three nodes.
-class NodeTest {
+class NodeTest extends BothVersions {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
+
+    NodeTest(ClusterVersion version) {
+        super(version);
+    }
 
     private static Event.BroadcastRequested broadcast(long request, Quorum quorum, int... sizes) {
         List<byte[]> records = Arrays.stream(sizes).mapToObj(byte[]::new).toList();
@@ -44,8 +48,8 @@ class NodeTest {
         return pair;
     }
 
-    private static TestHost[] pair() {
-        return pair(TestHost.settings("a"), TestHost.settings("b"));
+    private TestHost[] pair() {
+        return pair(settings("a"), settings("b"));
     }
 
     private static List<Long> confirmed(TestHost host) {
@@ -64,9 +68,9 @@ class NodeTest {
 
     @Test
     void a_node_accepts_records_only_after_the_store_has_saved_its_origin() {
-        TestHost host = new TestHost(TestHost.settings("a"));
+        TestHost host = new TestHost(settings("a"));
         host.isDiskBlocked = true;
-        host.handle(Event.Started.empty(TestHost.WALL_MILLIS));
+        host.start(Event.Started.empty(TestHost.WALL_MILLIS));
         assertThat(host.effects(Effect.OpenOrigin.class)).hasSize(1);
         assertThat(host.effects(Effect.Ready.class)).isEmpty();
         assertThat(rejection(host.handle(broadcast(1)))).contains("is starting");
@@ -83,8 +87,8 @@ class NodeTest {
         Origin origin = new Origin("a", 7);
         Position last = new Position(5, 99);
         Event.StoredLog log = new Event.StoredLog(origin, Position.START, List.of(last), List.of(), List.of());
-        TestHost host = new TestHost(TestHost.settings("a"));
-        host.handle(new Event.Started(Optional.of(origin), 1, List.of(log), 150, List.of(), TestHost.WALL_MILLIS));
+        TestHost host = new TestHost(settings("a"));
+        host.start(new Event.Started(Optional.of(origin), 1, List.of(log), 150, List.of(), TestHost.WALL_MILLIS));
         host.handle(broadcast(1));
         Effect.AppendOwn append = host.effects(Effect.AppendOwn.class).getFirst();
         assertThat(append.origin()).isEqualTo(origin);
@@ -95,9 +99,9 @@ class NodeTest {
     @Test
     void a_removed_directory_gets_a_new_tag() {
         Origin origin = new Origin("a", 7);
-        TestHost host = new TestHost(TestHost.settings("a"));
+        TestHost host = new TestHost(settings("a"));
         Removal removal = new Removal(origin, Removal.Reason.EVICTED, 1, 0);
-        host.handle(new Event.Started(Optional.of(origin), 0, List.of(), 0, List.of(removal), TestHost.WALL_MILLIS));
+        host.start(new Event.Started(Optional.of(origin), 0, List.of(), 0, List.of(removal), TestHost.WALL_MILLIS));
         assertThat(host.origin()).isNotEqualTo(origin);
         assertThat(host.origin().name()).isEqualTo("a");
         assertThat(host.effects(Effect.Warn.class)).hasSize(1);
@@ -105,15 +109,15 @@ class NodeTest {
 
     @Test
     void a_node_can_be_started_only_once() {
-        TestHost host = TestHost.started("a");
-        assertThatIllegalStateException().isThrownBy(() -> host.handle(Event.Started.empty(TestHost.WALL_MILLIS)));
+        TestHost host = started("a");
+        assertThatIllegalStateException().isThrownBy(() -> host.start(Event.Started.empty(TestHost.WALL_MILLIS)));
     }
 
     // --- broadcast
 
     @Test
     void a_broadcast_is_acknowledged_only_after_its_records_are_durable() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.isDiskBlocked = true;
         host.handle(broadcast(1, Quorum.ONE, 10, 20, 30));
         assertThat(host.effects(Effect.AppendOwn.class)).hasSize(1);
@@ -131,7 +135,7 @@ class NodeTest {
 
     @Test
     void broadcasts_that_arrive_during_a_write_form_one_run() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.isDiskBlocked = true;
         for (int k = 1; k <= 10; k++) {
             host.handle(broadcast(k));
@@ -168,7 +172,7 @@ class NodeTest {
 
     @Test
     void a_record_that_is_larger_than_the_limit_is_rejected() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         int limit = host.settings.maxPayload() + 1_024; // the topic and the encoding
         assertThat(rejection(host.handle(broadcast(1, Quorum.ONE, 1, limit + 1))))
                 .contains("the limit is " + limit);
@@ -231,7 +235,7 @@ class NodeTest {
 
     @Test
     void too_many_requests_that_wait_for_a_quorum_are_rejected() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.isDiskBlocked = true;
         for (int k = 0; k < 100_000; k++) {
             host.handle(broadcast(k, Quorum.of(2), 0));
@@ -275,9 +279,8 @@ class NodeTest {
     @Test
     void a_flood_does_not_fill_a_small_log_while_all_members_store_the_records() {
         Settings.Retention limits = new Settings.Retention(100_000, 200_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        TestHost[] pair = pair(
-                TestHost.settings("a").withRetention(limits),
-                TestHost.settings("b").withRetention(limits));
+        TestHost[] pair =
+                pair(settings("a").withRetention(limits), settings("b").withRetention(limits));
         for (int request = 0; request < 2_000; request++) {
             pair[request % 2].handle(broadcast(request, Quorum.ONE, 1_000));
             TestHost.pass(Duration.ofMillis(1), pair);
@@ -291,9 +294,8 @@ class NodeTest {
     @Test
     void a_full_log_rejects_records_until_the_absent_member_has_stored_the_oldest_ones() {
         Settings.Retention limits = new Settings.Retention(10_000, 20_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        TestHost[] pair = pair(
-                TestHost.settings("a").withRetention(limits),
-                TestHost.settings("b").withRetention(limits));
+        TestHost[] pair =
+                pair(settings("a").withRetention(limits), settings("b").withRetention(limits));
         TestHost.pass(SECOND.multipliedBy(20), pair);
         pair[0].disconnect(1);
         int accepted = 0;
@@ -321,7 +323,7 @@ class NodeTest {
     @Test
     void transfers_can_complete_in_another_order_than_they_were_requested() {
         TestHost[] pair = pair();
-        TestHost third = TestHost.started("c");
+        TestHost third = started("c");
         pair[0].isHoldingTransfers = true;
         pair[0].handle(broadcast(1));
         TestHost.connect(2, pair[0], third);
@@ -375,9 +377,8 @@ class NodeTest {
     @Test
     void a_stopping_node_sends_its_last_records_without_delay() {
         Duration budget = Duration.ofMinutes(1);
-        TestHost[] pair = pair(
-                TestHost.settings("a").withDeliveryBudget(budget),
-                TestHost.settings("b").withDeliveryBudget(budget));
+        TestHost[] pair =
+                pair(settings("a").withDeliveryBudget(budget), settings("b").withDeliveryBudget(budget));
         pair[0].isDiskBlocked = true;
         pair[0].handle(broadcast(1));
         pair[0].handle(new Event.StopRequested());
@@ -389,7 +390,7 @@ class NodeTest {
 
     @Test
     void a_node_without_a_working_store_stops_and_acknowledges_nothing() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.isDiskBlocked = true;
         host.handle(broadcast(1));
         assertThat(host.handle(new Event.StoreFailed("the disk is full")))
@@ -466,7 +467,7 @@ class NodeTest {
     @Test
     void the_second_node_with_a_name_stops_and_the_first_one_continues() {
         TestHost[] pair = pair();
-        TestHost second = TestHost.startedAgain("a");
+        TestHost second = TestHost.startedAgain(settings("a"));
         TestHost.connect(2, second, pair[1]);
         TestHost.pass(SECOND.multipliedBy(3), pair[0], pair[1], second);
         assertThat(second.effects(Effect.Stop.class)).hasSize(1);
@@ -480,7 +481,7 @@ class NodeTest {
     @Test
     void a_restarted_node_replaces_its_dead_process() {
         TestHost survivor = pair()[1];
-        TestHost second = TestHost.startedAgain("a");
+        TestHost second = TestHost.startedAgain(settings("a"));
         TestHost.connect(2, second, survivor);
         TestHost.pass(SECOND.multipliedBy(3), survivor, second); // the first process handles no more events
         assertThat(second.effects(Effect.Stop.class)).isEmpty();
@@ -517,34 +518,13 @@ class NodeTest {
         assertThat(confirmed(pair[0])).containsExactly(1L);
     }
 
-    /// The host of the peer was downgraded, and the connection of its former process has not ended yet.
-    @Test
-    void a_higher_cluster_version_also_refuses_a_peer_that_waits_for_its_name() {
-        TestHost host = TestHost.started("a");
-        Origin peer = new Origin("b", 1);
-        for (long link : List.of(1L, 2L)) {
-            host.handle(new Event.Connected(link, false));
-            host.handle(new Event.Received(
-                    link, new Message.Hello("test", Message.PROTOCOL, peer, link, link, false, 0, "0.3.0")));
-        }
-        Message.Hello newer = new Message.Hello("test", Message.PROTOCOL, new Origin("c", 1), 3, 1, false, 0, "1.0");
-        host.handle(new Event.Connected(3, false));
-        host.handle(new Event.Received(3, newer.with(ClusterVersion.V0_4)));
-        assertThat(host.effects(Effect.Accept.class))
-                .extracting(Effect.Accept::link)
-                .containsExactly(1L, 3L);
-        assertThat(host.effects(Effect.Close.class))
-                .extracting(Effect.Close::link)
-                .containsExactlyInAnyOrder(1L, 2L);
-    }
-
     /// With gossip alone, one link can be the only way to other members.
     @Test
     void gossip_compares_with_each_peer_before_it_repeats_one() {
-        TestHost host = TestHost.started(TestHost.settings("a").withGossip(new Settings.Gossip(SECOND, 1, false)));
+        TestHost host = TestHost.started(settings("a").withGossip(new Settings.Gossip(SECOND, 1, false)));
         List<TestHost> all = new ArrayList<>(List.of(host));
         for (int link = 1; link <= 6; link++) {
-            all.add(TestHost.started("peer" + link));
+            all.add(started("peer" + link));
             TestHost.connect(link, host, all.getLast());
         }
         TestHost.pass(SECOND.multipliedBy(120), all.toArray(TestHost[]::new));
@@ -559,7 +539,7 @@ class NodeTest {
     @Test
     void a_restarted_node_can_lose_its_first_connection() {
         TestHost survivor = pair()[1];
-        TestHost second = TestHost.startedAgain("a");
+        TestHost second = TestHost.startedAgain(settings("a"));
         TestHost.connect(2, second, survivor);
         second.disconnect(2);
         TestHost.connect(3, second, survivor);
@@ -572,7 +552,7 @@ class NodeTest {
 
     @Test
     void clusters_with_different_names_do_not_connect() {
-        TestHost one = TestHost.started("a");
+        TestHost one = started("a");
         TestHost other = TestHost.started(Settings.of("b", "production", List.of(), false, "1.0"));
         TestHost.connect(1, one, other);
         assertThat(other.sent(Refusal.class)).extracting(Refusal::reason).containsExactly(Refusal.Reason.WRONG_CLUSTER);
@@ -586,7 +566,7 @@ class NodeTest {
 
     @Test
     void a_peer_with_another_protocol_version_is_refused() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.handle(new Event.Connected(1, false));
         Origin peer = new Origin("b", 1);
         host.handle(
@@ -598,7 +578,7 @@ class NodeTest {
 
     @Test
     void a_node_recognises_its_own_query_after_it_has_got_a_new_origin() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.handle(new Event.Connected(1, true));
         host.handle(new Event.Connected(2, false));
         Message.Claim claim = host.sent(Message.Hello.class).getFirst().claim();
@@ -610,7 +590,7 @@ class NodeTest {
 
     @Test
     void a_node_that_connects_to_itself_continues() {
-        TestHost host = TestHost.started("a");
+        TestHost host = started("a");
         host.handle(new Event.Connected(1, true));
         host.handle(new Event.Connected(2, false));
         host.handle(new Event.Received(2, host.sent(Message.Hello.class).getFirst()));
@@ -685,7 +665,7 @@ class NodeTest {
     @Test
     void the_log_of_a_former_member_is_forgotten_after_its_records_were_trimmed() {
         Settings.Retention limits = new Settings.Retention(10_000, 20_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        TestHost[] pair = pair(TestHost.settings("a"), TestHost.settings("b").withRetention(limits));
+        TestHost[] pair = pair(settings("a"), settings("b").withRetention(limits));
         Origin former = pair[0].origin();
         pair[0].handle(broadcast(1));
         pair[0].handle(new Event.LeaveRequested(2, SECOND.multipliedBy(30)));
@@ -699,7 +679,7 @@ class NodeTest {
         assertThat(host.runs(former)).isEmpty();
 
         // The version vector does not contain the log any more.
-        TestHost.connect(2, TestHost.started("c"), host);
+        TestHost.connect(2, started("c"), host);
         Message.Vector vector = host.sent(Message.Vector.class).getLast();
         assertThat(vector.stored()).extracting(Message.Stored::origin).containsExactly(host.origin());
 

@@ -2,9 +2,11 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -12,7 +14,6 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.message.Message.TreeLink;
-import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -110,7 +111,20 @@ final class RandomMessages {
 
     private Member member() {
         long version = isRare() ? Member.MAX_VERSION : 1 + random.nextInt(30);
-        return new Member(origin(), version, random.nextBoolean(), number(), random.nextBoolean(), List.of("x:1"), "?");
+        return new Member(
+                        origin(),
+                        version,
+                        random.nextBoolean(),
+                        number(),
+                        random.nextBoolean(),
+                        List.of("x:1"),
+                        isRare() ? "?" : TestHost.SOFTWARE)
+                .withDetails(details());
+    }
+
+    private Details details() {
+        String name = oneOf(List.of(Details.ZONE, Details.BEHIND, Details.TOO_SMALL, Details.DISK, Details.STOPPED));
+        return random.nextBoolean() ? Details.NONE : Details.NONE.with(name, Long.toString(number()));
     }
 
     private Message.Stored stored() {
@@ -129,7 +143,8 @@ final class RandomMessages {
     }
 
     private Message.Commit commit() {
-        Origin origin = origin();
+        Origin own = target.origin();
+        Origin origin = own != null && random.nextBoolean() ? own : origin();
         return new Message.Commit(origin, position(origin), (int) number(), (int) number(), random.nextBoolean());
     }
 
@@ -144,8 +159,8 @@ final class RandomMessages {
                 number(),
                 random.nextBoolean(),
                 number(),
-                "",
-                ClusterVersion.V0_2,
+                isRare() ? "" : TestHost.SOFTWARE,
+                isRare() ? oneOf(BothVersions.versions()) : target.node.status().clusterVersion(),
                 random.nextBoolean() ? claim() : null);
     }
 
@@ -166,12 +181,54 @@ final class RandomMessages {
                 "");
     }
 
+    /// Often the answer to the last heartbeat of the node.
+    private Message heartbeat() {
+        List<Message.Heartbeat> sent = target.sent(Message.Heartbeat.class);
+        return new Message.Heartbeat(
+                number(),
+                sent.isEmpty() || isRare() ? number() : sent.getLast().stamp(),
+                number(),
+                oneOf(List.of(Message.Hearing.values())),
+                random.nextBoolean(),
+                (int) number(),
+                number(),
+                isRare());
+    }
+
+    private Message reports() {
+        return new Message.Reports(
+                some(this::report),
+                random.nextBoolean(),
+                some(() -> new Message.Countdown(origin(), (int) number())),
+                some(this::origin),
+                some(this::number));
+    }
+
+    private Report report() {
+        return new Report(
+                origin(),
+                isRare() ? Member.MAX_VERSION : 1 + random.nextInt(30),
+                oneOf(List.of(Report.Phase.values())),
+                some(this::contact),
+                "");
+    }
+
+    private Report.Contact contact() {
+        Origin own = target.origin();
+        return new Report.Contact(
+                own != null && random.nextBoolean() ? own : origin(),
+                oneOf(List.of(Report.State.values())),
+                number(),
+                number(),
+                (int) number());
+    }
+
     Message refusal() {
         return new Refusal(oneOf(List.of(Refusal.Reason.values())), "no", isRare() ? "" : name());
     }
 
     Message next() {
-        return switch (random.nextInt(27)) {
+        return switch (random.nextInt(30)) {
             case 0 ->
                 new Message.DirectoryQuery(
                         target.settings.cluster(), Message.PROTOCOL, origin(), random.nextBoolean() ? claim() : null);
@@ -225,6 +282,8 @@ final class RandomMessages {
                 new Message.Summary(
                         oneOf(List.of(Message.Subject.values())), List.of(number(), number()), random.nextBoolean());
             case 26 -> claim();
+            case 27, 28 -> heartbeat();
+            case 29 -> reports();
             default -> new Message.StatusAnswer(number(), random.nextBoolean(), (int) number(), List.of());
         };
     }

@@ -2,7 +2,6 @@ package dev.rumor.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
@@ -12,6 +11,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Skipped;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Confirmations and status answers count only the members that are known to have stored the record.
-class ReceiptsTest {
+class ReceiptsTest extends BothVersions {
 
     // The tag of a peer is also the number of its link.
     private static final Origin A = new Origin("a", 1);
@@ -28,11 +28,14 @@ class ReceiptsTest {
     private static final Origin C = new Origin("c", 3);
     private static final Origin B_REJOINED = new Origin("b", 9);
 
-    private TestHost host = TestHost.started("writer");
+    private TestHost host = started("writer");
+
+    ReceiptsTest(ClusterVersion version) {
+        super(version);
+    }
 
     private void connect(Origin peer) {
-        host.handle(new Event.Connected(peer.tag(), false));
-        send(peer, new Message.Hello("test", Message.PROTOCOL, peer, peer.tag(), 1, false, 0, ""));
+        host.connectScripted(peer.tag(), peer);
     }
 
     private void send(Origin peer, Message message) {
@@ -44,11 +47,11 @@ class ReceiptsTest {
     }
 
     private static Member active(Origin origin) {
-        return new Member(origin, 2, true, 1, false, List.of(origin.name() + ":1"), "");
+        return new Member(origin, 2, true, 1, false, List.of(origin.name() + ":1"), TestHost.SOFTWARE);
     }
 
     private static Member joining(Origin origin) {
-        return new Member(origin, 1, false, 1, false, List.of(origin.name() + ":1"), "");
+        return new Member(origin, 1, false, 1, false, List.of(origin.name() + ":1"), TestHost.SOFTWARE);
     }
 
     private void startWith(Entry... others) {
@@ -59,8 +62,17 @@ class ReceiptsTest {
 
     /// The root of the tree is [#A].
     private void startTreeWith(Entry... others) {
-        host = TestHost.started(TestHost.settings("writer").withTree(new Settings.Tree(2, 4)));
+        host = TestHost.started(settings("writer").withTree(new Settings.Tree(2, 4)));
         startWith(others);
+        TestHost.pass(Duration.ofMillis(2_200), host); // the better candidates do not answer
+        assertThat(host.sent(Message.Attach.class))
+                .extracting(Message.Attach::use)
+                .contains(Message.TreeLink.CHILD);
+    }
+
+    private void startWithAbsent(Member member) {
+        startWith(member);
+        TestHost.pass(Duration.ofMinutes(1), host);
     }
 
     private Position writeForAll() {
@@ -148,8 +160,8 @@ class ReceiptsTest {
 
     @Test
     void all_includes_an_absent_joining_member_while_it_is_connected() {
-        startWith(joining(B), new Absence(B, 1));
-        connect(B);
+        startWithAbsent(joining(B));
+        host.connectWithoutHeartbeats(B.tag(), B);
         Position end = writeForAll();
         receipt(A, end, Skipped.NONE);
         assertThat(isConfirmed()).isFalse();
@@ -160,7 +172,7 @@ class ReceiptsTest {
 
     @Test
     void a_member_remains_absent_when_another_directory_connects_with_its_name() {
-        startWith(joining(B), new Absence(B, 1));
+        startWithAbsent(joining(B));
         connect(new Origin("b", 9));
         assertThat(host.node.status().members().get(1).reachability()).isEqualTo(Status.Reachability.ABSENT);
     }

@@ -12,6 +12,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +20,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Defects of earlier versions, caused by hostile peers or by rare sequences of events.
-class RegressionTest {
+class RegressionTest extends BothVersions {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Origin PEER = new Origin("peer", 1);
 
-    private TestHost host = TestHost.started("victim");
+    private TestHost host = started("victim");
+
+    RegressionTest(ClusterVersion version) {
+        super(version);
+    }
 
     private void connect() {
-        host.handle(new Event.Connected(1, false));
-        send(new Message.Hello("test", Message.PROTOCOL, PEER, 1, 1, false, 0, ""));
+        host.connectScripted(1, PEER);
     }
 
     private List<Effect> send(Message message) {
@@ -36,7 +40,7 @@ class RegressionTest {
     }
 
     private static Member member(Origin origin) {
-        return new Member(origin, 1, true, 1, false, List.of(origin.name() + ":1"), "");
+        return new Member(origin, 1, true, 1, false, List.of(origin.name() + ":1"), TestHost.SOFTWARE);
     }
 
     private void broadcast() {
@@ -78,8 +82,8 @@ class RegressionTest {
         Origin origin = new Origin("victim", 7);
         Position last = new Position(Position.MAX_NUMBER, 99);
         Event.StoredLog log = new Event.StoredLog(origin, Position.START, List.of(last), List.of(), List.of());
-        host = new TestHost(TestHost.settings("victim"));
-        host.handle(new Event.Started(Optional.of(origin), 1, List.of(log), 150, List.of(), TestHost.WALL_MILLIS));
+        host = new TestHost(settings("victim"));
+        host.start(new Event.Started(Optional.of(origin), 1, List.of(log), 150, List.of(), TestHost.WALL_MILLIS));
         assertWorks();
         assertThat(host.origin()).isNotEqualTo(origin);
     }
@@ -165,12 +169,10 @@ class RegressionTest {
 
     @Test
     void all_connected_peers_get_a_branch_before_its_records() {
-        host = TestHost.started(TestHost.settings("victim").withTree(new Settings.Tree(2, 2)));
+        host = TestHost.started(settings("victim").withTree(new Settings.Tree(2, 2)));
         for (int link = 1; link <= 4; link++) {
             Origin peer = new Origin("peer" + link, 1);
-            host.handle(new Event.Connected(link, false));
-            host.handle(
-                    new Event.Received(link, new Message.Hello("test", Message.PROTOCOL, peer, link, 1, false, 0, "")));
+            host.connectScripted(link, peer);
             host.handle(new Event.Received(link, new Message.Entries(List.of(member(peer)), false)));
         }
         TestHost.pass(SECOND, host);
@@ -227,8 +229,8 @@ class RegressionTest {
 
     @Test
     void an_idle_member_can_leave() {
-        TestHost one = TestHost.started("a");
-        TestHost other = TestHost.started("b");
+        TestHost one = started("a");
+        TestHost other = started("b");
         TestHost.connect(1, one, other);
         TestHost.pass(SECOND.multipliedBy(3), one, other);
         one.handle(
@@ -242,7 +244,7 @@ class RegressionTest {
 
     @Test
     void members_stop_to_exchange_receipts_for_the_records_of_an_absent_origin() {
-        TestHost[] hosts = {TestHost.started("a"), TestHost.started("b"), TestHost.started("c")};
+        TestHost[] hosts = {started("a"), started("b"), started("c")};
         TestHost.connect(1, hosts[0], hosts[1]);
         TestHost.connect(2, hosts[0], hosts[2]);
         TestHost.connect(3, hosts[1], hosts[2]);
@@ -258,8 +260,8 @@ class RegressionTest {
 
     @Test
     void members_are_asked_twice_for_each_damaged_range_before_it_is_skipped() {
-        TestHost one = TestHost.started("a");
-        TestHost other = TestHost.started("b");
+        TestHost one = started("a");
+        TestHost other = started("b");
         TestHost.connect(1, one, other);
         TestHost.pass(SECOND.multipliedBy(3), one, other);
         for (int request = 1; request <= 3; request++) {
@@ -312,7 +314,7 @@ class RegressionTest {
     @Test
     void records_are_not_skipped_before_members_that_are_not_active_were_asked() {
         Message answer = requestDamagedRecord();
-        Member joining = new Member(new Origin("c", 1), 1, false, 1, false, List.of("c:1"), "");
+        Member joining = new Member(new Origin("c", 1), 1, false, 1, false, List.of("c:1"), TestHost.SOFTWARE);
         send(new Message.Entries(List.of(joining), false));
         for (int round = 0; round < 5; round++) {
             send(answer);
@@ -391,7 +393,7 @@ class RegressionTest {
 
     @Test
     void records_are_removed_only_if_the_current_members_have_stored_them() {
-        host = TestHost.started(TestHost.settings("victim")
+        host = TestHost.started(settings("victim")
                 .withRetention(new Settings.Retention(0, 1 << 20, Duration.ZERO, Settings.WhenFull.REFUSE)));
         connect();
         send(new Message.Entries(List.of(member(PEER)), false));
@@ -410,7 +412,7 @@ class RegressionTest {
 
     @Test
     void a_log_that_grows_fast_is_trimmed_without_a_pause() {
-        host = TestHost.started(TestHost.settings("victim")
+        host = TestHost.started(settings("victim")
                 .withRetention(new Settings.Retention(0, 4 << 20, Duration.ZERO, Settings.WhenFull.REFUSE)));
         connect();
         send(new Message.Entries(List.of(member(PEER)), false));
@@ -425,7 +427,7 @@ class RegressionTest {
 
     @Test
     void damaged_records_are_repaired_although_the_log_is_full() {
-        host = TestHost.started(TestHost.settings("victim")
+        host = TestHost.started(settings("victim")
                 .withRetention(new Settings.Retention(0, 100, Duration.ZERO, Settings.WhenFull.REFUSE)));
         connect();
         Run run = TestHost.run(PEER, Position.START, 10, 1, 200);
@@ -548,7 +550,8 @@ class RegressionTest {
         Origin former = new Origin("peer", 9);
         send(new Message.Entries(List.of(new Removal(former, Removal.Reason.REPLACED, 1, 0)), false));
         host.handle(new Event.Connected(2, false));
-        Message hello = new Message.Hello("test", Message.PROTOCOL, former, 2, 5, true, 0, "");
+        Message hello =
+                new Message.Hello("test", Message.PROTOCOL, former, 2, 5, true, 0, TestHost.SOFTWARE).with(version);
         host.handle(new Event.Received(2, hello));
         send(new Message.Pong(2));
         assertThat(host.effects(Effect.Close.class))
@@ -559,7 +562,7 @@ class RegressionTest {
     @Test
     void records_are_removed_although_the_host_has_kept_them_at_first() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        host = TestHost.started(TestHost.settings("victim").withRetention(retention));
+        host = TestHost.started(settings("victim").withRetention(retention));
         host.isKeepingRecords = true;
         broadcast();
         TestHost.pass(SECOND, host);
@@ -618,8 +621,8 @@ class RegressionTest {
         Position end = new Position(10, 1);
         Event.StoredLog log = new Event.StoredLog(removed, end, List.of(), List.of(), List.of());
         Removal removal = new Removal(removed, Removal.Reason.LEFT, 1, end.number());
-        host = new TestHost(TestHost.settings("collector"));
-        host.handle(new Event.Started(
+        host = new TestHost(settings("collector"));
+        host.start(new Event.Started(
                 Optional.empty(), 0, List.of(log), 0, List.of(member(PEER), removal), TestHost.WALL_MILLIS));
         connect();
         TestHost.pass(SECOND.multipliedBy(6), host);
@@ -691,7 +694,7 @@ class RegressionTest {
     @Test
     void a_log_does_not_grow_beyond_its_reserve_if_the_map_has_stopped() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
-        host = TestHost.started(TestHost.settings("victim").withRetention(retention));
+        host = TestHost.started(settings("victim").withRetention(retention));
         host.isKeepingRecords = true;
         connect();
         Run run = TestHost.run(PEER, Position.START, 10, 1, 5_000);
@@ -712,7 +715,7 @@ class RegressionTest {
     @Test
     void a_full_node_does_not_let_a_peer_wait_for_an_early_run() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        host = TestHost.started(TestHost.settings("victim").withRetention(retention));
+        host = TestHost.started(settings("victim").withRetention(retention));
         host.isKeepingRecords = true;
         connect();
         Position missing = new Position(20, 1);
@@ -729,7 +732,7 @@ class RegressionTest {
 
     @Test
     void small_requests_share_their_turn_in_a_full_log() {
-        host = TestHost.started(TestHost.settings("victim")
+        host = TestHost.started(settings("victim")
                 .withRetention(new Settings.Retention(0, 100_000, Duration.ZERO, Settings.WhenFull.REFUSE)));
         connect();
         send(new Message.Entries(List.of(member(PEER)), false));
@@ -749,10 +752,10 @@ class RegressionTest {
     @Test
     void a_full_node_requests_the_rest_of_records_that_were_committed_without_it() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        host = new TestHost(TestHost.settings("victim").withRetention(retention));
+        host = new TestHost(settings("victim").withRetention(retention));
         Event.StoredLog log =
                 new Event.StoredLog(PEER, Position.START, List.of(new Position(10, 1)), List.of(), List.of());
-        host.handle(new Event.Started(
+        host.start(new Event.Started(
                 Optional.empty(), 0, List.of(log), 2_000, List.of(member(PEER)), TestHost.WALL_MILLIS));
         connect();
         Position end = new Position(20, 1);

@@ -11,19 +11,15 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/// One node, whose peers send only what the test lets them send. The tag of a peer is also the number of its link.
+/// One node, whose peers send only heartbeats and what the test lets them send. The tag of a peer is also the number of
+/// its link.
 final class ScriptedPeers {
 
     static final Origin A = new Origin("a", 1);
     static final Origin B = new Origin("b", 2);
     static final Origin C = new Origin("c", 3);
-    static final Settings SETTINGS = TestHost.settings("node");
 
     final TestHost host;
-
-    ScriptedPeers() {
-        this(TestHost.started(SETTINGS));
-    }
 
     ScriptedPeers(TestHost host) {
         this.host = host;
@@ -31,19 +27,24 @@ final class ScriptedPeers {
 
     /// An active member that has joined before the node.
     static Member older(Origin origin) {
-        return new Member(origin, 1, true, origin.tag(), false, List.of(origin.name() + ":1"), "");
+        return new Member(origin, 1, true, origin.tag(), false, List.of(origin.name() + ":1"), TestHost.SOFTWARE);
     }
 
     /// An active member that has joined after the node.
     static Member younger(Origin origin) {
         return new Member(
-                origin, 1, true, TestHost.WALL_MILLIS + origin.tag(), false, List.of(origin.name() + ":1"), "");
+                origin,
+                1,
+                true,
+                TestHost.WALL_MILLIS + origin.tag(),
+                false,
+                List.of(origin.name() + ":1"),
+                TestHost.SOFTWARE);
     }
 
     void connect(Origin... peers) {
         for (Origin peer : peers) {
-            host.handle(new Event.Connected(peer.tag(), false));
-            send(peer, new Message.Hello("test", Message.PROTOCOL, peer, peer.tag(), 1, false, 0, ""));
+            host.connectScripted(peer.tag(), peer);
         }
     }
 

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// With security, one peer has closed the log of a former member. That is too few for this node to close it too.
-class SecuredClosedLogsTest {
+class SecuredClosedLogsTest extends BothVersions {
 
     private static final long LINK = 1;
 
@@ -24,8 +25,12 @@ class SecuredClosedLogsTest {
     private Run run;
     private Removal removal;
 
-    private static TestHost secured(String name) {
-        return TestHost.secured(TestHost.settings(name), new TestSignatures(name, false));
+    SecuredClosedLogsTest(ClusterVersion version) {
+        super(version);
+    }
+
+    private TestHost secured(String name) {
+        return TestHost.secured(settings(name), new TestSignatures(name, false));
     }
 
     /// Only this node gets the record of the former member.

@@ -1,13 +1,17 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +19,15 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /// A host for one node, with a store and connections in memory. Nothing happens between the calls of its
-/// methods, and time passes only in [#pass].
+/// methods, and time passes only in [#pass]. The node starts at the highest cluster version that its settings allow.
 final class TestHost {
 
     static final long WALL_MILLIS = 1_800_000_000_000L;
+
+    /// The highest constant of [ClusterVersion].
+    static final ClusterVersion NEWEST = newestVersion();
+
+    static final String SOFTWARE = NEWEST + ".0";
 
     private static final int MAX_ALARMS = 1_000;
 
@@ -43,6 +52,11 @@ final class TestHost {
     final List<Event> heldTransfers = new ArrayList<>();
 
     private final Map<Long, TestHost> peers = new HashMap<>();
+
+    /// See [#connectScripted].
+    private final Map<Long, Origin> scripted = new HashMap<>();
+
+    private long scriptedReports;
 
     /// The stored runs of each origin, by the number that precedes them.
     private final Map<Origin, TreeMap<Long, Run>> logs = new HashMap<>();
@@ -70,8 +84,21 @@ final class TestHost {
         this(settings, 0);
     }
 
+    private static ClusterVersion newestVersion() {
+        return Arrays.stream(ClusterVersion.class.getFields())
+                .map(Field::getName)
+                .filter(name -> name.matches("V[0-9]+_[0-9]+"))
+                .map(name -> ClusterVersion.parse(name.substring(1).replace('_', '.')))
+                .reduce(ClusterVersion::max)
+                .orElseThrow();
+    }
+
     static Settings settings(String name) {
-        return Settings.of(name, "test", List.of(name + ":1"), false, "1.0");
+        return settings(name, NEWEST);
+    }
+
+    static Settings settings(String name, ClusterVersion limit) {
+        return Settings.of(name, "test", List.of(name + ":1"), false, limit.asLimitOf(SOFTWARE));
     }
 
     /// Returns a host whose node accepts records.
@@ -84,8 +111,8 @@ final class TestHost {
     }
 
     /// Returns a host with the same name as others, but another process and another directory.
-    static TestHost startedAgain(String name) {
-        return new TestHost(settings(name), 1).start();
+    static TestHost startedAgain(Settings settings) {
+        return new TestHost(settings, 1).start();
     }
 
     static TestHost secured(Settings settings, TestSignatures signatures) {
@@ -93,8 +120,23 @@ final class TestHost {
     }
 
     private TestHost start() {
-        handle(Event.Started.empty(WALL_MILLIS));
+        start(Event.Started.empty(WALL_MILLIS));
         return this;
+    }
+
+    void start(Event.Started stored) {
+        handle(stored.with(version()));
+    }
+
+    /// Returns a host that starts like a new daemon: at the oldest cluster version, which can rise.
+    static TestHost startedAtOldestVersion(Settings settings) {
+        TestHost host = new TestHost(settings);
+        host.handle(Event.Started.empty(WALL_MILLIS));
+        return host;
+    }
+
+    private ClusterVersion version() {
+        return ClusterVersion.allowedBy(settings.software());
     }
 
     // --- events
@@ -174,6 +216,40 @@ final class TestHost {
         settle(dialler, other);
     }
 
+    /// Connects a peer whose messages the test sends. It only answers heartbeats itself, so that it remains present.
+    void connectScripted(long link, Origin peer) {
+        scripted.put(link, peer);
+        connectWithoutHeartbeats(link, peer);
+    }
+
+    void connectWithoutHeartbeats(long link, Origin peer) {
+        handle(new Event.Connected(link, false));
+        handle(new Event.Received(
+                link,
+                new Message.Hello("test", Message.PROTOCOL, peer, link, 1, false, 0, version() + ".0")
+                        .with(version())));
+    }
+
+    private void answer(long link, Message.Heartbeat beat) {
+        events.add(new Event.Received(
+                link,
+                new Message.Heartbeat(
+                        beat.stamp(),
+                        beat.stamp(),
+                        0,
+                        Message.Hearing.BOTH_WAYS,
+                        true,
+                        beat.timeoutMillis(),
+                        beat.reports(),
+                        false)));
+        if (beat.hearing() != Message.Hearing.BOTH_WAYS && origin() != null) {
+            Report.Contact contact = new Report.Contact(origin(), Report.State.HEARD, 0, 0, 0);
+            Report report =
+                    new Report(scripted.get(link), ++scriptedReports, Report.Phase.RUNNING, List.of(contact), "");
+            events.add(new Event.Received(link, new Message.Reports(List.of(report), false, List.of())));
+        }
+    }
+
     void disconnect(long link) {
         TestHost peer = peers.remove(link);
         if (peer != null) {
@@ -187,6 +263,8 @@ final class TestHost {
             TestHost peer = peers.get(link);
             if (peer != null) {
                 peer.events.add(new Event.Received(link, message));
+            } else if (scripted.containsKey(link) && message instanceof Message.Heartbeat beat) {
+                answer(link, beat);
             }
         }
     }

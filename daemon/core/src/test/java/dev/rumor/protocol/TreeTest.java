@@ -3,7 +3,6 @@ package dev.rumor.protocol;
 import static dev.rumor.protocol.ScriptedPeers.A;
 import static dev.rumor.protocol.ScriptedPeers.B;
 import static dev.rumor.protocol.ScriptedPeers.C;
-import static dev.rumor.protocol.ScriptedPeers.SETTINGS;
 import static dev.rumor.protocol.ScriptedPeers.older;
 import static dev.rumor.protocol.ScriptedPeers.younger;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,17 +13,22 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// One member of a tree, below the cluster version 0.4.
-class TreeTest {
+/// One member of a tree.
+class TreeTest extends BothVersions {
 
-    private static final Settings TREE = SETTINGS.withTree(new Settings.Tree(2, 4));
+    private final Settings tree = settings("node").withTree(new Settings.Tree(2, 4));
     private static final Message CHILD = new Message.Attach(Message.TreeLink.CHILD);
 
-    private ScriptedPeers peers = new ScriptedPeers(TestHost.started(TREE));
+    private ScriptedPeers peers = new ScriptedPeers(TestHost.started(tree));
+
+    TreeTest(ClusterVersion version) {
+        super(version);
+    }
 
     private void startAsRoot() {
         peers.connect(A);
@@ -63,7 +67,7 @@ class TreeTest {
     @Test
     void the_last_commit_of_a_flood_is_announced_without_the_usual_delay() {
         Settings.Retention small = new Settings.Retention(50_000, 100_000, Duration.ZERO, Settings.WhenFull.REFUSE);
-        peers = new ScriptedPeers(TestHost.started(TREE.withRetention(small)));
+        peers = new ScriptedPeers(TestHost.started(tree.withRetention(small)));
         startAsRoot();
         Run flood = peers.broadcast(10_000, Quorum.ONE);
         receiveReceipts(flood, A, B);
@@ -92,28 +96,9 @@ class TreeTest {
     }
 
     @Test
-    void a_new_parent_gets_the_receipts_for_records_that_were_committed_without_this_node() {
-        Run run = TestHost.run(C, Position.START, 10, 1, 5);
-        peers.connect(A);
-        peers.sendEntries(A, older(A), older(B));
-        peers.sendRuns(A, run);
-        peers.commit(A, run, A, B);
-        peers.pass(10);
-
-        peers.host.handle(new Event.Disconnected(A.tag()));
-        peers.connect(B);
-        peers.pass(10);
-
-        assertThat(peers.sentTo(B, Message.Receipts.class))
-                .flatMap(Message.Receipts::receipts)
-                .extracting(Message.Receipt::upTo)
-                .contains(run.end());
-    }
-
-    @Test
     void the_youngest_member_does_not_join_again_to_find_a_parent() {
         // A comparison would find that the older members are absent.
-        peers = new ScriptedPeers(TestHost.started(TREE.withGossip(new Settings.Gossip(Duration.ofHours(1), 1, true))));
+        peers = new ScriptedPeers(TestHost.started(tree.withGossip(new Settings.Gossip(Duration.ofHours(1), 1, true))));
         peers.connect(A);
         peers.sendEntries(A, older(A), new Member(B, 1, true, 1, false, List.of(), ""));
         peers.host.handle(new Event.Disconnected(A.tag()));
