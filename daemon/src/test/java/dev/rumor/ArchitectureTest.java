@@ -204,6 +204,58 @@ class ArchitectureTest {
     }
 
     @Test
+    void aPackageOfTheProtocolUsesOnlyThoseBeforeIt() {
+        String order = "version log health cluster message liveness ROOT"
+                + " members origins links query routing presence receipts transfer writing trust node";
+        List<String> packages = Stream.of(order.split(" "))
+                .map(each -> "dev.rumor.protocol" + (each.equals("ROOT") ? "" : "." + each))
+                .toList();
+        classes()
+                .that()
+                .resideInAPackage("dev.rumor.protocol..")
+                .should()
+                .resideInAnyPackage(packages.toArray(String[]::new))
+                .check(CLASSES);
+        for (int k = 0; k < packages.size() - 1; k++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(packages.get(k))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages.subList(k + 1, packages.size()).toArray(String[]::new))
+                    .check(CLASSES);
+        }
+    }
+
+    @Test
+    void noClassOfTheProtocolAssignsAFieldOfAnotherOne() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.rumor.protocol..")
+                .should()
+                .setFieldWhere(DescribedPredicate.describe(
+                        "another top-level class owns it",
+                        access -> !topLevel(access.getOriginOwner()).equals(topLevel(access.getTargetOwner()))))
+                .check(CLASSES);
+    }
+
+    private static JavaClass topLevel(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
+    }
+
+    @Test
+    void theReceiptsHaveOneEntryClass() {
+        classes()
+                .that()
+                .resideInAPackage("dev.rumor.protocol.receipts")
+                .and()
+                .arePublic()
+                .should()
+                .haveSimpleName("ReceiptTracker")
+                .check(CLASSES);
+    }
+
+    @Test
     void onlyTheMetricsUseMicrometer() {
         onlyIn("io.micrometer..", resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.monitor"))
                 .check(CLASSES);

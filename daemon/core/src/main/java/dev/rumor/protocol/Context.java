@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The event that the node is handling: its time, and the effects that it has caused so far.
-final class Context implements Clock {
+public final class Context implements Clock {
 
     /// The peer of a link.
     public interface Recipient {
@@ -18,7 +18,7 @@ final class Context implements Clock {
     }
 
     /// No time is later than this one.
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
     private long now = Long.MIN_VALUE;
     private List<Effect> effects = new ArrayList<>();
@@ -33,26 +33,26 @@ final class Context implements Clock {
     private boolean hasRefused;
 
     /// @param signatures null without security
-    Context(Signatures signatures) {
+    public Context(Signatures signatures) {
         this.signatures = signatures;
     }
 
     /// Whether the node has to assume that another member can be compromised.
-    boolean hasSecurity() {
+    public boolean hasSecurity() {
         return signatures != null;
     }
 
-    Signatures signatures() {
+    public Signatures signatures() {
         return signatures;
     }
 
-    void begin(long time) {
+    public void begin(long time) {
         hasRefused = false;
         now = Math.max(now, time);
         effects = new ArrayList<>(4);
     }
 
-    List<Effect> effects() {
+    public List<Effect> effects() {
         return effects;
     }
 
@@ -62,7 +62,7 @@ final class Context implements Clock {
         return now;
     }
 
-    void setWallClock(long millis) {
+    public void setWallClock(long millis) {
         wallOffset = millis - now / 1_000_000;
     }
 
@@ -72,42 +72,42 @@ final class Context implements Clock {
         return wallOffset + now / 1_000_000;
     }
 
-    void add(Effect effect) {
+    public void add(Effect effect) {
         effects.add(effect);
     }
 
-    void send(Recipient link, Message message) {
+    public void send(Recipient link, Message message) {
         effects.add(new Effect.Send(List.of(link.id()), message));
     }
 
-    void send(List<? extends Recipient> links, Message message) {
+    public void send(List<? extends Recipient> links, Message message) {
         if (!links.isEmpty()) {
             effects.add(new Effect.Send(links.stream().map(Recipient::id).toList(), message));
         }
     }
 
-    void warn(String text) {
+    public void warn(String text) {
         warn(Effect.Warn.Kind.OTHER, text);
     }
 
-    void warn(Effect.Warn.Kind kind, String text) {
+    public void warn(Effect.Warn.Kind kind, String text) {
         effects.add(new Effect.Warn(kind, text));
     }
 
     /// Warns about the first statement of a message that this node does not believe.
-    void refuse(Effect.Warn.Kind kind, Recipient link, String text) {
+    public void refuse(Effect.Warn.Kind kind, Recipient link, String text) {
         if (!hasRefused) {
             hasRefused = true;
             warn(kind, "refused from '" + link.name() + "' " + text);
         }
     }
 
-    void stop(String reason) {
+    public void stop(String reason) {
         isStopped = true;
         effects.add(new Effect.Stop(reason));
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return isStopped;
     }
 }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.NullMarked;
 public record Duplicate(String name, String address, String memberAddress) {
 
     /// The number of duplicates that one member names.
-    static final int MAX_PER_WITNESS = 8;
+    public static final int MAX_PER_WITNESS = 8;
 
     /// The name of a detail whose value is `NAME ADDRESS`.
-    static String detail(int index) {
+    public static String detail(int index) {
         return "duplicate-" + index;
     }
 
@@ -47,7 +47,7 @@ public record Duplicate(String name, String address, String memberAddress) {
                 .toList());
     }
 
-    static String describe(List<String> addresses) {
+    public static String describe(List<String> addresses) {
         return addresses.isEmpty() ? "an unknown address" : addresses.getFirst();
     }
 }

@@ -33,7 +33,7 @@ public sealed interface Effect {
     /// @param reason a sentence
     record Stop(String reason) implements Effect {}
 
-    /// Report [Event.AlarmExpired] at this time, in the clock of [Node#handle]. Replaces the previous alarm.
+    /// Report [Event.AlarmExpired] at this time, in the clock of `Node.handle`. Replaces the previous alarm.
     record SetAlarm(long time) implements Effect {}
 
     /// Log a warning.

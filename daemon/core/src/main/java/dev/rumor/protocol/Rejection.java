@@ -6,9 +6,9 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param reason a sentence that names the limit
 @NullMarked
-record Rejection(Effect.Reject.Kind kind, String reason) {
+public record Rejection(Effect.Reject.Kind kind, String reason) {
 
-    Effect.Reject of(long request) {
+    public Effect.Reject of(long request) {
         return new Effect.Reject(request, reason, kind);
     }
 }

@@ -220,7 +220,7 @@ public record Settings(
                 software);
     }
 
-    Timing timing() {
+    public Timing timing() {
         return new Timing(failureTimeout.toNanos());
     }
 
@@ -229,7 +229,7 @@ public record Settings(
         return Duration.ofNanos(timing().restart());
     }
 
-    boolean hasConnections() {
+    public boolean hasConnections() {
         return fixedMembers.isEmpty();
     }
 }

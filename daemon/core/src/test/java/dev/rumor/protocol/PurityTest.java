@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rumor.protocol.node.Node;
 import java.lang.reflect.Member;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.Test;
 /// Checks that the protocol follows the [PurityRules].
 class PurityTest {
 
-    private static final List<ArchRule> RULES =
-            PurityRules.of("dev\\.rumor\\.protocol(\\.(version|log|cluster|health|liveness|message|query))?", Set.of());
+    private static final List<ArchRule> RULES = PurityRules.of("dev\\.rumor\\.protocol(\\.[a-z]+)?", Set.of());
 
     private static JavaClasses protocol() throws URISyntaxException {
         Path classes = Path.of(

@@ -1,9 +1,9 @@
 package dev.rumor.host;
 
 import dev.rumor.client.protocol.Sha256;
-import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.QueryHost;
 import java.security.SecureRandom;

@@ -1,8 +1,8 @@
 package dev.rumor.host;
 
 import dev.rumor.host.keys.KeyValues;
-import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;

@@ -2,15 +2,15 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.KnownMembers;
-import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.node.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rumor.tcp;
 
-import dev.rumor.protocol.KnownMembers;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import org.jspecify.annotations.NullMarked;

@@ -2,9 +2,9 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;

@@ -2,12 +2,12 @@ package dev.rumor.wire;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.node.Node;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import java.util.List;
 
-/// The state machine that a simulated process runs: a [dev.rumor.protocol.Node], or a simpler one in tests.
+/// The state machine that a simulated process runs: a [dev.rumor.protocol.node.Node], or a simpler one in tests.
 @FunctionalInterface
 public interface Core {
 

@@ -1,7 +1,6 @@
 package dev.rumor.simulation;
 
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
@@ -10,6 +9,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.node.Node;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.network.Endpoint;

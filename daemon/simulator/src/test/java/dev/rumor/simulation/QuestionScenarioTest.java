@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.MemberQueries;

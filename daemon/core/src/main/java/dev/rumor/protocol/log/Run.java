@@ -33,7 +33,7 @@ public final class Run {
 
     /// @param previous end of the previous run of this origin
     /// @param first number of the first record; there can be unused numbers between `previous` and `first`
-    /// @param clock [hybrid clock][dev.rumor.protocol.HybridClock] of the last record
+    /// @param clock [hybrid clock][dev.rumor.protocol.origins.HybridClock] of the last record
     /// @param lengths length of each record in bytes, at least one record
     /// @param bytes the content of all records
     /// @param hash running hash of the origin's log up to the end of this run

@@ -1,8 +1,8 @@
 package dev.rumor.protocol.query;
 
-import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.message.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ final class RolloutBugs {
             new PlantedBug(
                     "rollouts: a member that is too small trims records that only it has",
                     24956,
-                    "protocol/Retention.java",
+                    "protocol/writing/Retention.java",
                     "&& isTooSmall;",
                     "&& false;"),
             new PlantedBug(

@@ -9,49 +9,49 @@ final class RouteBugs {
             new PlantedBug(
                     "routes: a member of a mesh does not subscribe to the records of a member without a link",
                     69,
-                    "protocol/Upstreams.java",
+                    "protocol/routing/Upstreams.java",
                     "upstreams.put(origin, link);",
                     "upstreams.remove(origin);"),
             new PlantedBug(
                     "routes: each member of a zone receives its own copy from other zones",
                     104,
-                    "protocol/Paths.java",
+                    "protocol/routing/Paths.java",
                     "if (direct != null && !isInOtherZone(source)) {",
                     "if (direct != null) {"),
             new PlantedBug(
                     "routes: the members between two others do not relay their receipts",
                     6,
-                    "protocol/Relay.java",
+                    "protocol/routing/Relay.java",
                     "forward(message.afterHop());",
                     "message.afterHop();"),
             new PlantedBug(
                     "routes: a member of a tree without a link to an older member takes no detour",
                     107,
-                    "protocol/Uplinks.java",
+                    "protocol/routing/Uplinks.java",
                     "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
                     "detour = null;"),
             new PlantedBug(
                     "routes: the parent of a detour keeps its own parent",
                     435,
-                    "protocol/Uplinks.java",
+                    "protocol/routing/Uplinks.java",
                     "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
                     "detour = isOrphan ? towardsRoot() : null;"),
             new PlantedBug(
                     "routes: the root ignores the exceptions of a checkpoint",
                     1,
-                    "protocol/CheckpointTable.java",
+                    "protocol/receipts/CheckpointTable.java",
                     "list == null || statement.exceptions.contains(log.origin())",
                     "list == null"),
             new PlantedBug(
                     "routes: a confirmation counts for later checkpoints",
                     1,
-                    "protocol/CheckpointTable.java",
+                    "protocol/receipts/CheckpointTable.java",
                     "step.id <= statement.id ?",
                     "step.id <= lastId ?"),
             new PlantedBug(
                     "routes: a minority removes durable members",
                     11,
-                    "protocol/Presence.java",
+                    "protocol/presence/Presence.java",
                     "return 2 * liveness.unreachable().size() < membership.all().size();",
                     "return liveness.unreachable().size() < membership.all().size();"));
 

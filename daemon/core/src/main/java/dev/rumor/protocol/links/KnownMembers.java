@@ -1,0 +1,65 @@
+package dev.rumor.protocol.links;
+
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.members.Membership;
+import dev.rumor.protocol.origins.Directory;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.util.List;
+import java.util.Optional;
+
+/// Lets a host read the current member list. Unlike `Status`, it copies nothing.
+public final class KnownMembers {
+
+    private final Directory directory;
+    private final Membership membership;
+    private final Links links;
+
+    public KnownMembers(Directory directory, Membership membership, Links links) {
+        this.links = links;
+        this.directory = directory;
+        this.membership = membership;
+    }
+
+    /// The origin of this node, which must have started.
+    public Origin self() {
+        return directory.origin();
+    }
+
+    /// The newest member with this name.
+    public Optional<Member> named(String name) {
+        return Optional.ofNullable(membership.get(name));
+    }
+
+    /// Whether the origin is this node, a member, or a removed member.
+    public boolean contains(Origin origin) {
+        return directory.isOwn(origin) || membership.get(origin) != null || membership.removal(origin) != null;
+    }
+
+    /// Whether the peer of this link has completed its handshake.
+    public boolean isAccepted(long link) {
+        return links.get(link) != null;
+    }
+
+    /// The accepted links whose peers run this release or a later one.
+    public List<Long> linksSince(ClusterVersion release) {
+        return links.all().stream()
+                .filter(link ->
+                        !ClusterVersion.supportedBy(link.hello().software()).isBefore(release))
+                .map(Link::id)
+                .toList();
+    }
+
+    /// Whether a member with another name than this node runs an earlier release.
+    public boolean hasOtherMemberBefore(ClusterVersion release) {
+        return membership.others().stream()
+                .map(Member::software)
+                .distinct()
+                .anyMatch(software -> ClusterVersion.supportedBy(software).isBefore(release));
+    }
+
+    /// Whether the list has no member with another name than this node.
+    public boolean isAlone() {
+        return membership.all().stream().allMatch(each -> each.name().equals(self().name()));
+    }
+}

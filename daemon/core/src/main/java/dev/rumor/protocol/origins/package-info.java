@@ -1,0 +1,12 @@
+/// What this node knows about the log of each origin. The host stores the records themselves. Start with [Logs].
+///
+/// | Class | Task |
+/// |---|---|
+/// | `Logs` | adds and removes runs, and limits the space of all logs |
+/// | `OriginLog` | the positions, gaps and damaged ranges of one log |
+/// | `CommitState` | how far all members, or a majority, have stored one log |
+/// | `ReceiptDemand` | which receipts for one log are awaited |
+/// | `MemberGaps` | the records that members have skipped, which do not count as stored |
+/// | `Directory` | identifies the data directory, and gives it a new origin if it has lost records |
+/// | `HybridClock` | the timestamps of new records |
+package dev.rumor.protocol.origins;

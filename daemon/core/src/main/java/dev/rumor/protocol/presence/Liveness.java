@@ -1,0 +1,174 @@
+package dev.rumor.protocol.presence;
+
+import dev.rumor.protocol.Context;
+import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.Timed;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.health.HealthNotice;
+import dev.rumor.protocol.links.Link;
+import dev.rumor.protocol.links.Links;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.liveness.Observations;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.members.Membership;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.routing.Paths;
+import dev.rumor.protocol.routing.Routing;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Knows which members this node can reach. Chooses the [AbsenceDetection] that the cluster version allows.
+@NullMarked
+public final class Liveness implements Timed {
+
+    private final Settings settings;
+    private final Membership membership;
+    private final Links links;
+    private final Paths paths;
+    private final HeartbeatDetection heartbeats;
+
+    /// Changes at most once, to [#heartbeats].
+    private AbsenceDetection current;
+
+    private boolean hasStarted;
+
+    public Liveness(
+            Context context,
+            Settings settings,
+            RandomGenerator random,
+            Membership membership,
+            Links links,
+            Routing routes,
+            Paths paths) {
+        this.settings = settings;
+        this.membership = membership;
+        this.links = links;
+        this.paths = paths;
+        this.heartbeats = new HeartbeatDetection(context, settings, random, membership, links, routes, paths);
+        this.current = new AnnouncedAbsences(context, membership, links, routes);
+    }
+
+    private static boolean allowsHeartbeats(ClusterVersion version) {
+        return !version.isBefore(ClusterVersion.V0_4);
+    }
+
+    /// Call this after the member list was loaded.
+    public void start(List<Entry> entries) {
+        hasStarted = true;
+        heartbeats.start(entries);
+    }
+
+    /// See [HeartbeatDetection#connectEarly].
+    public void connectEarly(ClusterVersion version, Origin self) {
+        if (allowsHeartbeats(version)) {
+            heartbeats.connectEarly(self);
+        }
+    }
+
+    /// Follows the cluster version and the origin, and does the work that an event has caused.
+    ///
+    /// @param self null while the directory has no origin
+    public void finish(ClusterVersion version, @Nullable Origin self) {
+        if (!settings.hasConnections()) {
+            return;
+        }
+        if (current != heartbeats && allowsHeartbeats(version)) {
+            current = heartbeats;
+            heartbeats.takeOver();
+        }
+        current.finish(self);
+    }
+
+    @Override
+    public long alarm() {
+        return current.alarm();
+    }
+
+    // --- links
+
+    public void linked(Link link) {
+        current.linked(link);
+    }
+
+    public void unlinked(Link link) {
+        current.unlinked(link);
+    }
+
+    public void disconnected(Link link) {
+        current.disconnected(link);
+    }
+
+    public void visitFailed(Member member) {
+        current.visitFailed(member);
+    }
+
+    // --- events for the failure detector, which need not run yet
+
+    /// Call this before each event.
+    public void checkClock(boolean isAlarm) {
+        heartbeats.checkClock(isAlarm);
+    }
+
+    public void membersChanged() {
+        membership.verdicts().forgetRemovedMembers();
+        heartbeats.membersChanged();
+    }
+
+    public void received(Link link, Message.Heartbeat heartbeat) {
+        heartbeats.received(link, heartbeat);
+    }
+
+    public void received(Link link, Message.Reports reports) {
+        heartbeats.received(link, reports);
+    }
+
+    public void announce(HealthNotice notice) {
+        heartbeats.announce(notice);
+    }
+
+    public void stop(boolean isHostStopping) {
+        heartbeats.stop(isHostStopping);
+    }
+
+    // --- queries
+
+    /// Whether this node has evidence that a path leads to the member at the moment.
+    public boolean isReached(Member member) {
+        return paths.isReached(member.origin());
+    }
+
+    public boolean isOverloaded() {
+        return paths.isOverloaded();
+    }
+
+    /// Whether a client that waits for all members also waits for this one. A joining member that is connected
+    /// counts, even while it remains absent because it flaps.
+    public boolean isAwaited(Member member) {
+        Link link = links.to(member.name());
+        boolean isPresent = !membership.isAbsent(member) || link != null && link.isTo(member.origin());
+        return member.isActive() || isPresent && !member.details().has(Details.TOO_SMALL);
+    }
+
+    public boolean isKnown() {
+        return hasStarted && current.isInformed();
+    }
+
+    /// The members with which this node cannot exchange messages, neither directly nor through others. They need
+    /// not be absent yet.
+    public List<Member> unreachable() {
+        return current.unreachable();
+    }
+
+    public Observations observations(Origin member) {
+        return heartbeats.observations(member);
+    }
+
+    public Connectivity connectivity() {
+        return heartbeats.connectivity();
+    }
+}

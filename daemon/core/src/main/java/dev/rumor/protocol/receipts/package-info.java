@@ -1,0 +1,16 @@
+/// Finds out which members have stored which records. Each member reports how far it has stored each log. One member
+/// counts these receipts, and announces the commits.
+///
+/// | Class | Task |
+/// |---|---|
+/// | `ReceiptTracker` | creates the other classes; the only public one |
+/// | `ReceiptPolicy` | the decisions in which the next two differ |
+/// | `ReceiptsByLog` | a mesh, and a tree below the cluster version 0.4 |
+/// | `ReceiptsByCheckpoint` | a tree, in which a member confirms all logs at once |
+/// | `ReceiptSender` | sends the receipts of this node, and forwards those of others |
+/// | `ReceiptCollector`, `ReceiptTable`, `StoredCounts` | count the receipts, and determine the commits |
+/// | `ReceiptQueries` | asks for receipts and commits that were lost |
+/// | `Checkpoints`, `CheckpointSender`, `CheckpointTable` | send, confirm and count checkpoints |
+/// | `CommitAnnouncer` | sends the commits to the other members |
+/// | `QuorumWaits`, `WaitPolls`, `StatusQueries` | answer clients that wait for receipts, or ask for them |
+package dev.rumor.protocol.receipts;

@@ -1,0 +1,13 @@
+/// Sends records to other members, and finds and requests those that were lost on the way. Start with [Sender].
+///
+/// | Class | Task |
+/// |---|---|
+/// | `Sender` | sends records from the log |
+/// | `Fetcher` | requests missing records, and skips them if no member has them |
+/// | `AntiEntropy` | compares records and member lists with random members |
+/// | `ComparisonPolicy` | the steps in which the next two differ |
+/// | `ComparisonByList` | a mesh, and a tree below the cluster version 0.4 |
+/// | `ComparisonBySummary`, `Summaries` | a tree, in which only the differences travel |
+/// | `Branches` | separates two different continuations of a log |
+/// | `RelayedStatements` | uses and answers the statements of members without a link |
+package dev.rumor.protocol.transfer;

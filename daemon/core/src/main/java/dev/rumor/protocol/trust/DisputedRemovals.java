@@ -1,0 +1,110 @@
+package dev.rumor.protocol.trust;
+
+import dev.rumor.protocol.Context;
+import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.links.Link;
+import dev.rumor.protocol.links.Links;
+import dev.rumor.protocol.links.Witnesses;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.members.Membership;
+import dev.rumor.protocol.message.Message.Entries;
+import dev.rumor.protocol.message.Message.Relayed;
+import dev.rumor.protocol.message.Message.Removed;
+import dev.rumor.protocol.message.Message.Statements;
+import dev.rumor.protocol.origins.Directory;
+import dev.rumor.protocol.origins.Logs;
+import dev.rumor.protocol.presence.Presence;
+import dev.rumor.protocol.routing.Relay;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// With security, settles the removal of an absent member that other members still list.
+///
+/// A node can remove a member just before its return, so that no other member agrees. The removed member decides. If
+/// two others tell it of its removal, it signs the removal and gets a new origin. If it keeps its origin, the node
+/// undoes the removal. A node without a link to the member tells it through the [Relay].
+@NullMarked
+public record DisputedRemovals(
+        Context context,
+        Settings settings,
+        Directory directory,
+        Membership membership,
+        Presence presence,
+        Links links,
+        Logs logs,
+        Relay relay,
+        Witnesses witnesses) {
+
+    /// How long a removed member can take to learn of its removal after it has connected.
+    private static final long RETURN_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private static final int ASKED_PEERS = 2;
+
+    /// The peer still lists a member that this node has removed as absent. The peer can be this member itself.
+    void listedBy(Link link, Member member, Removal removal) {
+        Origin origin = member.origin();
+        Link direct = links.to(origin.name());
+        if (direct == null) {
+            links.seek(member);
+            relay.sendThrough(link, origin, Statements.of(new Removed(origin, removal.removedMillis())));
+        } else if (direct.isTo(origin) && context.now() >= direct.connectedAt() + RETURN_NANOS) {
+            if (direct != link || !askForWitnesses(direct, member)) {
+                undo(origin);
+            }
+        }
+    }
+
+    /// The member can have no other link. A peer that has removed it too tells it so when it sees its entry.
+    /// Returns false without a peer to ask. Nodes that have all removed each other would otherwise wait forever.
+    private boolean askForWitnesses(Link direct, Member member) {
+        List<Link> peers = links.all().stream()
+                .filter(each -> each != direct && membership.get(each.origin()) != null)
+                .limit(ASKED_PEERS)
+                .toList();
+        peers.forEach(each -> context.send(each, new Entries(List.of(member), false)));
+        return !peers.isEmpty();
+    }
+
+    public void received(Link link, Relayed message) {
+        if (!context.hasSecurity() || !relay.receive(link, message)) {
+            return;
+        }
+        Removed removed = message.statements().removed().getFirst();
+        if (directory.isOwn(removed.member())) {
+            toldOfOwnRemoval(link, message.from(), removed);
+        } else if (removed.member().equals(message.from()) && isCurrent(removed)) {
+            undo(removed.member());
+        }
+    }
+
+    private void toldOfOwnRemoval(Link link, Origin witness, Removed removed) {
+        Member own = membership.get(removed.member());
+        // A member in between can return the answer of this node.
+        if (own == null || !directory.isOpen() || witness.name().equals(settings.name())) {
+            return;
+        }
+        Removal removal = new Removal(own.origin(), Removal.Reason.ABSENT, context.wallMillis(), 0, own.proof());
+        if (membership.get(witness) != null
+                && witnesses.areTwo(witness.name(), removal.statement(settings.cluster()))) {
+            membership.publish(presence.sign(removal));
+        } else {
+            relay.sendThrough(link, witness, Statements.of(removed));
+        }
+    }
+
+    /// A member in between could repeat the answer to an earlier removal.
+    private boolean isCurrent(Removed removed) {
+        Removal removal = membership.removal(removed.member());
+        return removal != null
+                && removal.reason() == Removal.Reason.ABSENT
+                && removal.removedMillis() == removed.millis();
+    }
+
+    private void undo(Origin origin) {
+        membership.deleteRemoval(origin);
+        logs.reopen(origin);
+    }
+}

@@ -1,0 +1,9 @@
+/// With security, removes all statements about other members that have no proof, before the other components see a
+/// message. See `docs/threat-model.md`.
+///
+/// | Class | Task |
+/// |---|---|
+/// | `MessageVerifier` | checks records, receipts and commits |
+/// | `EntryVerifier` | checks the entries of the member list |
+/// | `DisputedRemovals` | informs a removed member, or undoes a removal with which no other member agrees |
+package dev.rumor.protocol.trust;
