@@ -165,7 +165,17 @@ final class HistoryCheck implements SimulationObserver {
                             || isRepeat
                             || replaced.version.timestamp() <= previous
                             || key.gapBefore(k) > 0
-                            || simulation.exemptions().excuse(Exemption.FORGOTTEN_BEFORE_LATE_WRITE, isCurrent),
+                            || simulation
+                                    .exemptions()
+                                    .excuse(
+                                            Exemption.OLDER_RELEASE,
+                                            isCurrent
+                                                    && host.replica()
+                                                                    .map()
+                                                                    .deletions()
+                                                                    .horizon()
+                                                                    .any()
+                                                            > 0),
                     "the history of %s lacks the replaced write %s, and states no gap: %s",
                     host,
                     replaced,

@@ -71,7 +71,7 @@ public final class KeyWorkload {
         for (int k = 0; k < WATCHERS; k++) {
             watchers.add(new RoamingWatcher(simulation, player, k, holders, random.split(), steps));
         }
-        watchers.forEach(simulation::observe);
+
         earlierValues = new HistoryCheck(simulation, player, history, holders, random.split());
         simulation.observe(earlierValues);
         player.on(

@@ -7,7 +7,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.disk.SimulatedDisk;
-import dev.rumor.simulation.keys.KeyWatcher;
+import dev.rumor.simulation.keys.SimulatedWatcher;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Limits;
@@ -45,10 +45,10 @@ final class SingleFaultRun {
     private final Map<String, String> expected = new TreeMap<>();
 
     /// Each watcher, with the host at which it ends.
-    private final Map<KeyWatcher, SimulatedHost> watchers = new LinkedHashMap<>();
+    private final Map<SimulatedWatcher, SimulatedHost> watchers = new LinkedHashMap<>();
 
     /// These watchers resume as soon as their host is ready. The others resume when the cluster is idle.
-    private final List<KeyWatcher> eager = new ArrayList<>();
+    private final List<SimulatedWatcher> eager = new ArrayList<>();
 
     private SimulatedDisk snapshot;
     private SimulatedHost clone;
@@ -216,7 +216,7 @@ final class SingleFaultRun {
     /// Watchers read the values at both hosts now, and resume at both hosts, early and late.
     private void addWatchers() {
         for (int bits = 0; bits < 8; bits++) {
-            KeyWatcher watcher = new KeyWatcher(cluster.simulation, "");
+            SimulatedWatcher watcher = new SimulatedWatcher(cluster.simulation, "");
             cluster.simulation.observe(watcher);
             watcher.connect((bits & 1) > 0 ? victim : healthy);
             watcher.resumeIfPossible();
@@ -230,7 +230,7 @@ final class SingleFaultRun {
 
     private void run(int seconds) {
         for (int k = 0; k < seconds; k++) {
-            for (KeyWatcher watcher : eager) {
+            for (SimulatedWatcher watcher : eager) {
                 if (watcher.host() == null) {
                     watcher.connect(watchers.get(watcher));
                 }
@@ -254,7 +254,7 @@ final class SingleFaultRun {
                 }
             });
         }
-        for (KeyWatcher watcher : watchers.keySet()) {
+        for (SimulatedWatcher watcher : watchers.keySet()) {
             if (!watcher.isLive() || !watcher.differences().isEmpty()) {
                 wrong.add("a watcher has " + watcher.differences() + "; it " + watcher.lastResume());
             }

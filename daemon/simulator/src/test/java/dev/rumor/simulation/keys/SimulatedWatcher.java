@@ -2,6 +2,8 @@ package dev.rumor.simulation.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -16,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A client that watches keys, and resumes with its cursor.
-public final class KeyWatcher implements SimulationObserver {
+public final class SimulatedWatcher implements SimulationObserver {
 
     /// How long a node waits for the changes up to a cursor.
     private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -30,10 +32,11 @@ public final class KeyWatcher implements SimulationObserver {
 
     private SimulatedHost host;
     private boolean isLive;
+    private boolean isSuspended;
     private long connectedAt;
     private String lastResume = "";
 
-    public KeyWatcher(Simulation simulation, String prefix) {
+    public SimulatedWatcher(Simulation simulation, String prefix) {
         this.simulation = simulation;
         this.prefix = prefix;
     }
@@ -55,6 +58,7 @@ public final class KeyWatcher implements SimulationObserver {
     public void connect(SimulatedHost next) {
         host = next != null && next.isUp() ? next : null;
         isLive = false;
+        isSuspended = false;
         connectedAt = simulation.now();
     }
 
@@ -99,7 +103,7 @@ public final class KeyWatcher implements SimulationObserver {
 
     @Override
     public void keysChanged(SimulatedHost changed, List<StateEvent> events) {
-        if (changed != host || !isLive) {
+        if (changed != host || !isLive || updateSuspension()) {
             return;
         }
         position = host.replica().map().snapshot();
@@ -113,6 +117,33 @@ public final class KeyWatcher implements SimulationObserver {
         if (events.stream().anyMatch(StateEvent.Reset.class::isInstance)) {
             reset(position);
         }
+    }
+
+    @Override
+    public void readinessChanged(SimulatedHost changed, boolean isReady) {
+        if (changed == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost at, Event event, List<Effect> effects) {
+        if (at == host && isLive) {
+            updateSuspension();
+        }
+    }
+
+    /// A daemon sends nothing to its watchers while it is too small for the keys, and a reset afterwards.
+    ///
+    /// @return whether this replaces the current events
+    private boolean updateSuspension() {
+        boolean wasSuspended = isSuspended;
+        isSuspended = host.replica().phase().isTooSmall();
+        if (wasSuspended && !isSuspended) {
+            position = host.replica().map().snapshot();
+            reset(position);
+        }
+        return wasSuspended || isSuspended;
     }
 
     @Override
