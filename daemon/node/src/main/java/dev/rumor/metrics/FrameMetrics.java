@@ -1,14 +1,17 @@
 package dev.rumor.metrics;
 
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.FrameLabels;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
-/// Counts frames and their bytes by direction and type. The types are the permitted subclasses of the sealed
-/// message interfaces, so new types are counted automatically.
+/// Counts frames and their bytes by direction and kind. The kinds are the permitted subclasses of [Message] for peers,
+/// and the [FrameLabels] for clients.
 final class FrameMetrics {
 
     private record FrameCounter(EventCounter frames, EventCounter bytes) {
@@ -23,14 +26,15 @@ final class FrameMetrics {
 
     private final Map<Class<?>, FrameCounter> messagesReceived;
     private final Map<Class<?>, FrameCounter> messagesSent;
-    private final Map<Class<?>, FrameCounter> requestsReceived;
-    private final Map<Class<?>, FrameCounter> repliesSent;
+    private final Map<String, FrameCounter> requestsReceived;
+    private final Map<String, FrameCounter> repliesSent;
 
     FrameMetrics(MeterFactory meters) {
-        messagesReceived = counters(meters, Message.class, "peer", "in");
-        messagesSent = counters(meters, Message.class, "peer", "out");
-        requestsReceived = counters(meters, Request.class, "client", "in");
-        repliesSent = counters(meters, Reply.class, "client", "out");
+        List<Class<?>> messages = List.of(Message.class.getPermittedSubclasses());
+        messagesReceived = counters(meters, messages, FrameMetrics::label, "peer", "in");
+        messagesSent = counters(meters, messages, FrameMetrics::label, "peer", "out");
+        requestsReceived = counters(meters, FrameLabels.ofRequests(), label -> label, "client", "in");
+        repliesSent = counters(meters, FrameLabels.ofReplies(), label -> label, "client", "out");
         fromOtherZones = crossZoneBytes(meters, "in");
         toOtherZones = crossZoneBytes(meters, "out");
     }
@@ -43,11 +47,11 @@ final class FrameMetrics {
         return bytes;
     }
 
-    private static Map<Class<?>, FrameCounter> counters(
-            MeterFactory meters, Class<?> sealedType, String party, String direction) {
-        Map<Class<?>, FrameCounter> counters = new HashMap<>();
-        for (Class<?> type : sealedType.getPermittedSubclasses()) {
-            String[] tags = {"party", party, "direction", direction, "kind", snakeCase(type.getSimpleName())};
+    private static <K> Map<K, FrameCounter> counters(
+            MeterFactory meters, List<K> kinds, Function<K, String> label, String party, String direction) {
+        Map<K, FrameCounter> counters = new HashMap<>();
+        for (K kind : kinds) {
+            String[] tags = {"party", party, "direction", direction, "kind", label.apply(kind)};
             EventCounter bytes = new EventCounter();
             meters.counter(
                     "frame",
@@ -56,13 +60,13 @@ final class FrameMetrics {
                     bytes,
                     tags);
             EventCounter frames = meters.counter("frames", "Messages exchanged with peers and clients, by kind.", tags);
-            counters.put(type, new FrameCounter(frames, bytes));
+            counters.put(kind, new FrameCounter(frames, bytes));
         }
         return counters;
     }
 
-    private static String snakeCase(String name) {
-        return name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+    private static String label(Class<?> message) {
+        return message.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     }
 
     void messageReceived(Message message, int bytes) {
@@ -74,10 +78,10 @@ final class FrameMetrics {
     }
 
     void requestReceived(Request request, int bytes) {
-        requestsReceived.get(request.getClass()).add(1, bytes);
+        requestsReceived.get(FrameLabels.of(request)).add(1, bytes);
     }
 
     void replySent(Reply reply, int bytes) {
-        repliesSent.get(reply.getClass()).add(1, bytes);
+        repliesSent.get(FrameLabels.of(reply)).add(1, bytes);
     }
 }

@@ -106,7 +106,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// The requests that the node has not answered, to cancel them when the client goes away.
     private final Set<CompletableFuture<?>> unanswered = new HashSet<>();
 
-    /// The last request whose reply can be large.
+    /// The last request that can be large, or whose reply can be.
     private CompletableFuture<?> largeQuery;
 
     /// The name that the client has stated.
@@ -116,9 +116,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// The session with this identity, for the reads of keys.
     private Session reader;
-
-    /// The last request about rollouts. The request and its reply can be large, so the next request waits for it.
-    private CompletableFuture<Reply> rollout;
 
     /// Null unless the oldest read is a backup that has started.
     private BackupStream backup;
@@ -223,6 +220,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void serve(long id, Request request, int bytes) {
         switch (request) {
+            case Request.Call<?, ?> call -> perform(call);
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
             case Request.Write write -> write(write);
             case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
@@ -231,48 +229,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 readQueue.add(this::continueRead);
             }
             case Request.Get get -> get(get);
-            case Request.History read ->
-                answerLarge(id, session.history().read(read.query(), ""), page -> new Reply.HistoryPage(id, page));
             case Request.Revert revert -> revert(id, revert, bytes);
             case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Versions versions -> greet(id, versions);
-            case Request.Usage usage ->
-                answerLarge(id, session.usage(usage.key(), usage.isPrefix()), result -> new Reply.Usage(id, result));
-            case Request.Forget forget ->
-                answerLarge(
-                        id,
-                        session.forgetReader(forget.key(), forget.isPrefix(), forget.client(), forget.host()),
-                        hosts -> new Reply.Forgotten(id, hosts));
-            case Request.Schemas _ -> answerLarge(id, session.schemas().list(), rules -> new Reply.Schemas(id, rules));
-            case Request.SetSchema set -> setSchema(id, set, set.waitFor());
-            case Request.DeleteSchema delete -> deleteSchema(id, delete, delete.waitFor());
-            case Request.Rollout call -> {
-                rollout = rollouts.answer(id, call.call(), user);
-                answer(id, rollout, reply -> reply);
-            }
             case Request.Gate report -> rollouts.report(report);
             case Request.Watcher report -> rollouts.report(report);
-            case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
-            case Request.Doctor _ -> answerLarge(id, session.doctor(), result -> new Reply.Doctor(id, result));
-            case Request.Diagnosis diagnosis ->
-                answerLarge(id, session.diagnose(diagnosis.member()), result -> new Reply.Diagnosis(id, result));
-            case Request.Status _ ->
-                overview(
-                        id,
-                        result -> new Reply.Status(
-                                id,
-                                result.status(),
-                                Optional.of(result.health()),
-                                result.faults(),
-                                result.awaitedSeeds()));
-            case Request.Receipts receipts ->
-                answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
-            case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));
-            case Request.Evict evict ->
-                answer(
-                        id,
-                        session.evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),
-                        result -> new Reply.Evicted(id, evict.name(), result.origin(), result.needsMajority()));
             case Request.Faulty faulty -> {
                 // It may have been a part of the sequence.
                 lastInSequence = CompletableFuture.failedFuture(
@@ -282,6 +243,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
+    private <A, R> void perform(Request.Call<A, R> call) {
+        CompletableFuture<R> result = call.start(session, user);
+        largeQuery = call.isLarge() ? result : largeQuery;
+        answer(call.id(), result, value -> new Reply.Result<>(call, value));
+    }
+
     private void greet(long id, Request.Versions request) {
         user = request.user().isEmpty() ? user : request.user();
         identity = request.identity().equals(ClientIdentity.UNNAMED) ? identity : request.identity();
@@ -289,20 +256,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         reader = identity.isInspecting() ? named.inspecting() : named;
         log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
         answer(id, session.versions(), result -> new Reply.Versions(id, result));
-    }
-
-    private void setSchema(long id, Request.SetSchema request, Wait wait) {
-        answerLarge(
-                id,
-                session.schemas().set(request.rule(), note(request.message()), wait),
-                report -> new Reply.SchemaSet(id, report, wait));
-    }
-
-    private void deleteSchema(long id, Request.DeleteSchema request, Wait wait) {
-        answerLarge(
-                id,
-                session.schemas().delete(request.pattern(), note(request.message()), wait),
-                written -> new Reply.SchemaDeleted(id, written, wait));
     }
 
     private void broadcast(long id, Request.Broadcast request) {
@@ -397,10 +350,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             Session keys = request.isStable() ? session.stable() : reader;
             await(keys.getAttributed(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
-    }
-
-    private void overview(long id, Function<Session.Overview, Reply> toReply) {
-        answerLarge(id, session.overview(), toReply);
     }
 
     /// The reply can be large, so the next request waits for it.
@@ -670,9 +619,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         // A watcher sends its reports during its watch.
         boolean isReading = reads.size() > (rollouts.expectsReports() ? 1 : 0);
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
-        boolean waitsForNode = unanswered.contains(largeQuery)
-                || unanswered.contains(rollout)
-                || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+        boolean waitsForNode =
+                unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
     }
 

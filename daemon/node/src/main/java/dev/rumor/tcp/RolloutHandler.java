@@ -1,25 +1,16 @@
 package dev.rumor.tcp;
 
 import dev.rumor.api.Batches;
-import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
-import dev.rumor.api.WriteNote;
-import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
-import dev.rumor.client.RolloutReport;
 import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/// Translates the requests of one client about rollouts, and the reports of its watcher.
+/// Connects the watch of one client with rollouts: it opens the gate, and passes on the reports of the watcher.
 /// It belongs to the event loop of the connection.
 @NullMarked
 final class RolloutHandler {
@@ -41,37 +32,6 @@ final class RolloutHandler {
 
     RolloutHandler(Session session) {
         this.session = session;
-    }
-
-    CompletableFuture<Reply> answer(long id, RolloutCall call, String user) {
-        Rollouts rollouts = session.rollouts();
-        Function<RolloutReport, Reply> one =
-                report -> new Reply.Rollout(id, report, call.action() != RolloutCall.Action.PROGRESS);
-        Function<DeployReport, Reply> deployed = result -> new Reply.Deployed(id, result);
-        DeployPlan plan = call.plan().orElseGet(() -> DeployPlan.of(List.of()));
-        return switch (call.action()) {
-            case START -> reply(rollouts.start(plan.rollout(), plan.services(), user), one);
-            case STATUS, PROGRESS -> reply(rollouts.status(call.rollout()), one);
-            case ABORT -> reply(rollouts.abort(call.rollout(), user), one);
-            case RESUME -> reply(rollouts.resume(call.rollout(), call.tolerated(), user), one);
-            case PROMOTE -> reply(rollouts.promote(call.rollout(), user), one);
-            case DEPLOY -> reply(rollouts.deploy(plan, call.uncheckedSyntax(), user), deployed);
-            case DRY_RUN -> reply(rollouts.plan(plan, call.uncheckedSyntax(), user), deployed);
-            case APPROVE -> reply(rollouts.approve(call.rollout(), user), one);
-            case UNDO -> reply(rollouts.undo(call.rollout(), new WriteNote(user, call.message())), one);
-            case LIST ->
-                reply(
-                        rollouts.list(),
-                        all -> new Reply.Rollouts(
-                                id, all.stream().map(RolloutReport::id).toList()));
-        };
-    }
-
-    /// Cancelling the reply also cancels the request.
-    private static <T> CompletableFuture<Reply> reply(CompletableFuture<T> request, Function<T, Reply> toReply) {
-        CompletableFuture<Reply> reply = request.thenApply(toReply);
-        reply.whenComplete((result, failure) -> request.cancel(false));
-        return reply;
     }
 
     /// The gate opens first, so that the watcher receives no staged value without it.

@@ -13,40 +13,24 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
-import dev.rumor.client.protocol.DeployMapper;
-import dev.rumor.client.protocol.DiagnosisMapper;
-import dev.rumor.client.protocol.DoctorMapper;
-import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.SchemaMapper;
-import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
-import dev.rumor.proto.client.v2.EvictReply;
-import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.GetReply;
-import dev.rumor.proto.client.v2.LeaveReply;
-import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.ReadRequest;
-import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.ServiceReply;
-import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WriteReply;
 import dev.rumor.proto.client.v2.WriteRequest;
 import dev.rumor.protocol.Settings;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,10 +46,9 @@ public final class ClientCodec {
     public static final int MAX_BROADCAST_BYTES = 8 << 20;
 
     private static final int MAX_VERSION_CHARACTERS = 64;
-    private static final int DAY_MILLIS = 24 * 60 * 60 * 1000;
 
     private static final FieldLimits LIMITS = ServiceCodec.addLimits(
-                    RolloutRequestCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
+                    ClientOperations.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
@@ -85,20 +68,7 @@ public final class ClientCodec {
             case BROADCAST -> broadcast(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
             case VERSIONS -> versions(id, request.getVersions());
-            case USAGE ->
-                new Request.Usage(
-                        id, request.getUsage().getKey(), request.getUsage().getPrefix());
-            case FORGET -> ForgetCodec.decode(id, request.getForget());
-            case SCHEMA -> SchemaCodec.decode(id, request.getSchema());
-            case MEMBERS -> new Request.Members(id);
-            case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
-            case DOCTOR -> new Request.Doctor(id);
             case BACKUP -> new Request.Backup(id);
-            case STATUS -> new Request.Status(id);
-            case RECEIPTS -> receipts(id, request.getReceipts());
-            case LEAVE -> leave(id, request.getLeave());
-            case EVICT -> evict(id, request.getEvict());
-            case HISTORY -> new Request.History(id, HistoryMapper.fromProtobuf(request.getHistory()));
             case REVERT -> HistoryCodec.decode(id, request.getRevert());
             case PURGE -> HistoryCodec.decode(id, request.getPurge());
             case WRITE -> write(id, request.getWrite());
@@ -109,23 +79,14 @@ public final class ClientCodec {
                         request.getGet().getAfter(),
                         request.getGet().getHistory(),
                         request.getGet().getStable());
-            case WATCH -> RolloutRequestCodec.decode(id, request.getWatch());
-            case ROLLOUT -> RolloutRequestCodec.decode(id, request.getRollout());
-            case DEPLOYMENT -> RolloutRequestCodec.decode(id, request.getDeployment());
+            case WATCH -> WatchCodec.decode(id, request.getWatch());
             case WATCHER ->
                 new Request.Watcher(
                         id, request.getWatcher().getName(), request.getWatcher().getProblem());
-            case GATE -> RolloutRequestCodec.decode(id, request.getGate());
+            case GATE -> WatchCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
-            case ASKED_NOT_SET ->
-                new Request.Faulty(new Reply.Failed(
-                        id,
-                        Reply.Failed.Code.UNSUPPORTED,
-                        "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher and backup",
-                        0));
+            default -> ClientOperations.decode(request);
         };
     }
 
@@ -205,39 +166,6 @@ public final class ClientCodec {
                 : invalid(id, "a version has at most " + MAX_VERSION_CHARACTERS + " printable characters", 0);
     }
 
-    private static Request receipts(long id, ReceiptsRequest request) {
-        long number = request.getNumber();
-        if (number < 1 || number > Position.MAX_NUMBER) {
-            return invalid(id, "the number of a record must be 1 or more and below 2^62, not " + number, 0);
-        }
-        try {
-            return new Request.Receipts(id, OriginCodec.decode(request.getOrigin()), number);
-        } catch (MalformedException invalid) {
-            return invalid(id, "invalid record id: " + invalid.getMessage(), 0);
-        }
-    }
-
-    private static Request leave(long id, LeaveRequest request) {
-        int millis = request.getWithinMs();
-        return millis >= 1 && millis <= DAY_MILLIS
-                ? new Request.Leave(id, Duration.ofMillis(millis))
-                : invalid(
-                        id,
-                        "the time to wait must be 1 to " + DAY_MILLIS + " ms, not " + Integer.toUnsignedString(millis),
-                        0);
-    }
-
-    private static Request evict(long id, EvictRequest request) {
-        return Origin.isName(request.getName())
-                ? new Request.Evict(
-                        id,
-                        request.getName(),
-                        request.getForce(),
-                        Base64.getEncoder().encodeToString(request.getApproval().toByteArray()),
-                        request.getPreview())
-                : invalid(id, "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
-    }
-
     private static Request read(long id, ReadRequest request) {
         Optional<String> topic = request.hasTopic() ? Optional.of(request.getTopic()) : Optional.empty();
         long limit = request.getLimit() <= 0 ? Long.MAX_VALUE : request.getLimit();
@@ -287,6 +215,7 @@ public final class ClientCodec {
     private static ClientReply toProtobuf(Reply reply) {
         ClientReply.Builder message = ClientReply.newBuilder().setId(reply.id());
         switch (reply) {
+            case Reply.Result<?, ?> result -> result.encode(message);
             case Reply.Failed failed -> message.setFailure(failure(failed));
             case Reply.Accepted accepted ->
                 message.setBroadcast(ProtobufMapper.toProtobuf(accepted.acknowledgement(), accepted.waitFor()));
@@ -300,17 +229,7 @@ public final class ClientCodec {
                         .addAllRemainsIn(purged.result().remainsIn());
             case Reply.Value value ->
                 message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
-            case Reply.Rollout rollout ->
-                message.getRolloutBuilder().setStatus(DeployMapper.toProtobuf(rollout.report(), rollout.hasChanges()));
-            case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());
-            case Reply.Deployed deployed -> message.setRollout(DeployMapper.toProtobuf(deployed.report()));
-            case Reply.Usage usage -> message.setUsage(UsageMapper.toProtobuf(usage.usage()));
-            case Reply.Forgotten forgotten -> message.getForgetBuilder().addAllHosts(forgotten.hosts());
-            case Reply.Schemas list -> message.setSchema(SchemaCodec.encode(list));
-            case Reply.SchemaSet set -> message.setSchema(SchemaMapper.toProtobuf(set.report(), set.waitFor()));
-            case Reply.SchemaDeleted deleted -> message.setSchema(SchemaCodec.encode(deleted));
             case Reply.History history -> message.setGet(values(history.writes()));
-            case Reply.HistoryPage page -> message.setHistory(HistoryMapper.toProtobuf(page.page()));
             case Reply.Reverted reverted ->
                 message.setRevert(HistoryMapper.toProtobuf(reverted.result(), reverted.waitFor()));
             case Reply.RevertProgress progress -> message.setRevertProgress(HistoryMapper.toProtobuf(progress.step()));
@@ -318,25 +237,9 @@ public final class ClientCodec {
             case Reply.Service service ->
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
-            case Reply.Receipts receipts -> message.setReceipts(ProtobufMapper.toProtobuf(receipts.receipts()));
-            case Reply.Left left -> message.setLeave(LeaveReply.newBuilder().setName(left.name()));
-            case Reply.Evicted evicted ->
-                message.setEvict(EvictReply.newBuilder()
-                        .setName(evicted.name())
-                        .setOrigin(evicted.origin())
-                        .setNeedsMajority(evicted.needsMajority()));
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
-            case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
-            case Reply.Diagnosis result -> message.setDiagnosis(DiagnosisMapper.toProtobuf(result.diagnosis()));
-            case Reply.Doctor result -> message.setDoctor(DoctorMapper.toProtobuf(result.report()));
             case Reply.Backup backup -> message.setBackup(BackupMapper.toProtobuf(backup.part()));
-            case Reply.Status status -> {
-                StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
-                status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);
-                status.faults().stream().map(HealthMapper::toProtobuf).forEach(content::addFaults);
-                message.setStatus(content.addAllAwaitedSeeds(status.awaitedSeeds()));
-            }
         }
         return message.build();
     }

@@ -1,6 +1,5 @@
 package dev.rumor.wire;
 
-import dev.rumor.proto.client.v2.ForgetRequest;
 import dev.rumor.proto.peer.v2.ForgetQuery;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -25,10 +24,6 @@ public final class ForgetCodec {
     }
 
     private ForgetCodec() {}
-
-    static Request decode(long id, ForgetRequest request) {
-        return new Request.Forget(id, request.getKey(), request.getPrefix(), request.getClient(), request.getHost());
-    }
 
     public static byte[] encode(Order order) {
         return ForgetQuery.newBuilder()

@@ -2,32 +2,36 @@ package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
-import dev.rumor.client.DeployReport;
-import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Health;
-import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.Member;
-import dev.rumor.client.MemberDiagnosis;
-import dev.rumor.client.MemberFault;
 import dev.rumor.client.RevertReport;
-import dev.rumor.client.RolloutReport;
-import dev.rumor.client.SchemaReport;
-import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.proto.client.v2.ClientReply;
 import java.util.List;
 import java.util.Optional;
 
-/// An answer to a client. The metrics use the names of these records as labels.
+/// An answer to a client.
 public sealed interface Reply {
 
     /// The id of the request.
     long id();
+
+    /// A [ClientOperation] has succeeded.
+    record Result<A, R>(Request.Call<A, R> call, R value) implements Reply {
+
+        @Override
+        public long id() {
+            return call.id();
+        }
+
+        void encode(ClientReply.Builder reply) {
+            call.operation().encoder().encode(reply, call.arguments(), value);
+        }
+    }
 
     /// The request has failed.
     ///
@@ -96,8 +100,6 @@ public sealed interface Reply {
     /// The latest writes of a key, the newest first.
     record History(long id, List<KeyValue> writes) implements Reply {}
 
-    record HistoryPage(long id, dev.rumor.client.HistoryPage page) implements Reply {}
-
     /// The result of a revert or of its dry run.
     record Reverted(long id, RevertReport result, Wait waitFor) implements Reply {}
 
@@ -113,57 +115,8 @@ public sealed interface Reply {
     /// A part of a list of instances or members.
     record Catalog(long id, CatalogBatch batch) implements Reply {}
 
-    /// @param hasChanges whether to send the keys and values
-    record Rollout(long id, RolloutReport report, boolean hasChanges) implements Reply {}
-
-    /// The start of a deployment, or its dry run.
-    record Deployed(long id, DeployReport report) implements Reply {}
-
-    record Usage(long id, KeyUsage usage) implements Reply {}
-
-    record Forgotten(long id, List<String> hosts) implements Reply {}
-
-    record Schemas(long id, List<SchemaRule> rules) implements Reply {}
-
-    record SchemaSet(long id, SchemaReport report, Wait waitFor) implements Reply {}
-
-    /// @param written empty if the rule did not exist
-    record SchemaDeleted(long id, Optional<Acknowledgement> written, Wait waitFor) implements Reply {}
-
-    /// The ids of the rollouts, the newest first.
-    record Rollouts(long id, List<String> ids) implements Reply {}
-
-    record Receipts(long id, dev.rumor.client.Receipts receipts) implements Reply {}
-
     /// A part of the answer to a read.
     record Records(long id, RecordBatch batch) implements Reply {}
 
-    /// This node has left the cluster.
-    record Left(long id, String name) implements Reply {}
-
-    /// The member was evicted.
-    ///
-    /// @param needsMajority whether other members accept the eviction only if a majority repeats it
-    record Evicted(long id, String name, String origin, boolean needsMajority) implements Reply {}
-
     record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
-
-    record Members(long id, List<Member> members) implements Reply {}
-
-    record Doctor(long id, DoctorReport report) implements Reply {}
-
-    record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
-
-    record Status(
-            long id,
-            dev.rumor.client.Status status,
-            Optional<Health> health,
-            List<MemberFault> faults,
-            List<String> awaitedSeeds)
-            implements Reply {
-
-        public Status(long id, dev.rumor.client.Status status) {
-            this(id, status, Optional.empty(), List.of(), List.of());
-        }
-    }
 }

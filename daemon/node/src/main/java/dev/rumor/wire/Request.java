@@ -1,28 +1,38 @@
 package dev.rumor.wire;
 
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.Session;
 import dev.rumor.client.ClientIdentity;
-import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.RecordId;
-import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/// A request of a client. The metrics use the names of these records as labels.
+/// A request of a client. Only a request that is no [ClientOperation] has a record of its own.
 public sealed interface Request {
 
     /// The client chooses the id. Every reply to the request repeats it.
     long id();
+
+    /// Perform an operation.
+    record Call<A, R>(long id, ClientOperation<A, R> operation, A arguments) implements Request {
+
+        /// @param user the name that the client has stated
+        public CompletableFuture<R> start(Session session, String user) {
+            return operation.call().apply(new ClientOperation.Caller(session, user), arguments);
+        }
+
+        /// Whether the next request of the connection must wait for the reply.
+        public boolean isLarge() {
+            return operation.size() == ClientOperation.Size.LARGE;
+        }
+    }
 
     /// Broadcast these records, either all or none.
     ///
@@ -44,14 +54,6 @@ public sealed interface Request {
         /// @param previous see [EncodedBroadcast]
         public EncodedBroadcast encoded(Future<?> previous) {
             return new EncodedBroadcast(draft, topics, largestPayloadBytes, largestIndex, previous);
-        }
-    }
-
-    /// Return which members have stored a record.
-    record Receipts(long id, Origin origin, long number) implements Request {
-
-        public RecordId record() {
-            return new RecordId(origin.toString(), number);
         }
     }
 
@@ -108,16 +110,11 @@ public sealed interface Request {
             boolean acceptsSuffixes)
             implements Request {}
 
-    record Rollout(long id, RolloutCall call) implements Request {}
-
     /// The result of the gate of this connection. It has no reply.
     record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
 
     /// The state of the program that applies the watch of this connection. It has no reply.
     record Watcher(long id, String name, String problem) implements Request {}
-
-    /// Return one page of earlier values.
-    record History(long id, HistoryQuery query) implements Request {}
 
     /// Write earlier values again.
     record Revert(
@@ -146,37 +143,7 @@ public sealed interface Request {
     /// @param identity for later reads; [ClientIdentity#UNNAMED] keeps the current one
     record Versions(long id, String client, String user, ClientIdentity identity) implements Request {}
 
-    record Usage(long id, String key, boolean isPrefix) implements Request {}
-
-    record Forget(long id, String key, boolean isPrefix, String client, String host) implements Request {}
-
-    record Schemas(long id) implements Request {}
-
-    record SetSchema(long id, SchemaRule rule, String message, Wait waitFor) implements Request {}
-
-    record DeleteSchema(long id, String pattern, String message, Wait waitFor) implements Request {}
-
-    record Members(long id) implements Request {}
-
-    record Diagnosis(long id, String member) implements Request {}
-
-    record Doctor(long id) implements Request {}
-
     record Backup(long id) implements Request {}
-
-    record Status(long id) implements Request {}
-
-    /// Leave the cluster permanently.
-    ///
-    /// @param within the time limit for the other members to store the records of this node
-    record Leave(long id, Duration within) implements Request {}
-
-    /// Remove a member that will not return.
-    ///
-    /// @param force whether to evict the member even if this node cannot reach a majority of the members
-    /// @param approval the signature of an admin in Base64; may be empty
-    /// @param isPreview whether to return only the origin of the member
-    record Evict(long id, String name, boolean force, String approval, boolean isPreview) implements Request {}
 
     /// An invalid request. The connection remains usable.
     record Faulty(Reply.Failed answer) implements Request {

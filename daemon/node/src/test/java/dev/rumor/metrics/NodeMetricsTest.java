@@ -8,6 +8,8 @@ import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RunningNode;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
@@ -21,9 +23,11 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.wire.Request;
+import dev.rumor.wire.ClientCodec;
+import dev.rumor.wire.MalformedException;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,10 +185,13 @@ class NodeMetricsTest {
     }
 
     @Test
-    void framesAreCountedByKindAndDirection() {
+    void framesAreCountedByKindAndDirection() throws MalformedException {
         metrics.messageSent(new Message.DirectoryStatus(Position.START, false), 100, 3);
         metrics.messageReceived(new Message.Ping(1), 6);
-        metrics.requestReceived(new Request.Status(1), 10);
+        ClientRequest status = ClientRequest.newBuilder()
+                .setStatus(StatusRequest.getDefaultInstance())
+                .build();
+        metrics.requestReceived(ClientCodec.decodeRequest(ByteBuffer.wrap(status.toByteArray())), 10);
         String reply = "{direction=\"out\",kind=\"directory_status\",party=\"peer\"}";
         assertThat(value("rumor_frames_total" + reply)).isEqualTo(3);
         assertThat(value("rumor_frame_bytes_total" + reply)).isEqualTo(300);

@@ -8,6 +8,7 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
@@ -21,7 +22,6 @@ import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.Wait.Quorum;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import java.nio.ByteBuffer;
@@ -90,7 +90,7 @@ class ClientCodecTest {
         RolloutCall call = RolloutCall.of(RolloutCall.Action.DEPLOY, plan);
         ClientRequest.Builder request =
                 ClientRequest.newBuilder().setId(ID).setDeployment(RolloutMapper.toProtobuf(call));
-        assertThat(decode(request)).isEqualTo(new Request.Rollout(ID, call));
+        assertThat(decode(request)).isEqualTo(new Request.Call<>(ID, RolloutOperations.DEPLOY, call));
 
         request.getDeploymentBuilder().getDeploymentBuilder().addAllKept(Collections.nCopies(1 << 18, ""));
         assertThat(((Request.Faulty) decode(request)).answer().text()).contains("at most 262,144");
@@ -127,7 +127,7 @@ class ClientCodecTest {
     @Test
     void aRequestForReceiptsContainsTheRecord() throws MalformedException {
         assertThat(decode(receipts("web-1~000007", 42)))
-                .isEqualTo(new Request.Receipts(ID, new Origin("web-1", 7), 42));
+                .isEqualTo(new Request.Call<>(ID, ClusterOperations.RECEIPTS, new RecordId("web-1~000007", 42)));
         assertInvalid(
                 receipts("web 1", 42),
                 "invalid record id: an origin is the name of a node, a tilde and six digits, not 'web 1'",
@@ -172,18 +172,23 @@ class ClientCodecTest {
     @Test
     void requestsForMembersAndStatusAreDecoded() throws MalformedException {
         assertThat(decode(ClientRequest.newBuilder().setId(ID).setMembers(MembersRequest.getDefaultInstance())))
-                .isEqualTo(new Request.Members(ID));
+                .isEqualTo(new Request.Call<>(ID, ClusterOperations.MEMBERS, MembersRequest.getDefaultInstance()));
         assertThat(decode(ClientRequest.newBuilder().setId(ID).setStatus(StatusRequest.getDefaultInstance())))
-                .isEqualTo(new Request.Status(ID));
+                .isEqualTo(new Request.Call<>(ID, ClusterOperations.STATUS, StatusRequest.getDefaultInstance()));
     }
 
     @Test
     void leaveHasATimeLimitAndEvictHasAName() throws MalformedException {
-        assertThat(decode(leave(86_400_000))).isEqualTo(new Request.Leave(ID, Duration.ofDays(1)));
+        assertThat(decode(leave(86_400_000)))
+                .isEqualTo(new Request.Call<>(ID, ClusterOperations.LEAVE, Duration.ofDays(1)));
         assertInvalid(leave(0), "the time to wait must be 1 to 86400000 ms, not 0", 0);
         assertInvalid(leave(86_400_001), "the time to wait must be 1 to 86400000 ms, not 86400001", 0);
-        assertThat(decode(evict("n3", true))).isEqualTo(new Request.Evict(ID, "n3", true, "", false));
-        assertThat(decode(evict("n3", false))).isEqualTo(new Request.Evict(ID, "n3", false, "", false));
+        assertThat(decode(evict("n3", true)))
+                .isEqualTo(new Request.Call<>(
+                        ID, ClusterOperations.EVICT, new ClusterOperations.Eviction("n3", true, "", false)));
+        assertThat(decode(evict("n3", false)))
+                .isEqualTo(new Request.Call<>(
+                        ID, ClusterOperations.EVICT, new ClusterOperations.Eviction("n3", false, "", false)));
         assertInvalid(evict("", true), "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
         assertInvalid(evict("x".repeat(65), true), "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
     }

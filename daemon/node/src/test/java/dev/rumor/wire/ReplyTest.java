@@ -2,6 +2,7 @@ package dev.rumor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
@@ -13,6 +14,7 @@ import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
+import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.KeyAttributes;
@@ -46,6 +48,7 @@ import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -71,6 +74,8 @@ class ReplyTest {
     private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
     private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
     private static final Receipts RECEIPTS = new Receipts(1, 2, List.of("db"));
+    private static final RolloutCall STATUS = RolloutCall.of(RolloutCall.Action.STATUS, "r1");
+    private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
 
     @Test
     void eachReplyHasTheRecordedBytes() throws IOException {
@@ -103,26 +108,27 @@ class ReplyTest {
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
-                new Reply.Rollout(15, RolloutReport.of(rollout()), true),
-                new Reply.Rollouts(16, List.of("r1")),
+                result(15, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())),
+                result(16, RolloutOperations.LIST, List.of(RolloutReport.of(rollout()))),
                 new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
                 new Reply.History(11, List.of(value, deleted)),
-                new Reply.HistoryPage(40, historyPage(value)),
+                result(40, KeyOperations.HISTORY, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
                 new Reply.RevertProgress(42, new RevertProgress(true, 3, 7)),
                 new Reply.Keys(12, new KeyBatch(events, true)),
-                new Reply.Receipts(6, RECEIPTS),
+                result(6, ClusterOperations.RECEIPTS, RECEIPTS),
                 new Reply.Records(3, batch),
-                new Reply.Members(4, List.of(member)),
+                result(4, ClusterOperations.MEMBERS, overview(status, member)),
                 new Reply.Versions(11, new Versions("0.3.0", "0.2", List.of("n2"))),
-                new Reply.Status(5, status),
-                new Reply.Left(7, "web-1"),
-                new Reply.Evicted(8, "db", "", false),
+                result(5, ClusterOperations.STATUS, overview(status, member)),
+                result(7, ClusterOperations.LEAVE, "web-1"),
+                result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
-                new Reply.Diagnosis(17, diagnosis(member)),
-                new Reply.Doctor(
+                result(17, ClusterOperations.DIAGNOSIS, diagnosis(member)),
+                result(
                         70,
+                        ClusterOperations.DOCTOR,
                         new DoctorReport(
                                 List.of(new Finding(Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
                                 3,
@@ -141,16 +147,25 @@ class ReplyTest {
         Acknowledgement written = new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
         List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
         return Stream.of(
-                new Reply.Deployed(
+                result(
                         52,
+                        RolloutOperations.DEPLOY,
                         new DeployReport(
                                 new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false),
                                 List.of())),
-                new Reply.Usage(80, usage()),
-                new Reply.Forgotten(84, List.of("db")),
-                new Reply.Schemas(81, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
-                new Reply.SchemaSet(82, new SchemaReport(written, 3, 2, 1, violations), WAIT),
-                new Reply.SchemaDeleted(83, Optional.of(written), WAIT));
+                result(80, KeyOperations.USAGE, usage()),
+                result(84, KeyOperations.FORGET, List.of("db")),
+                result(81, KeyOperations.SCHEMAS, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
+                result(
+                        82,
+                        KeyOperations.SET_SCHEMA,
+                        new KeyOperations.SchemaChange<>(SchemaRule.ofJsonSchema("k", "{}"), "", WAIT),
+                        new SchemaReport(written, 3, 2, 1, violations)),
+                result(
+                        83,
+                        KeyOperations.DELETE_SCHEMA,
+                        new KeyOperations.SchemaChange<>("k", "", WAIT),
+                        Optional.of(written)));
     }
 
     private static RolloutReport report(Duration remaining) {
@@ -184,11 +199,12 @@ class ReplyTest {
     @Test
     void reportsAndUsersKeepAllTheirFields() throws IOException {
         RolloutReport report = report(Duration.ofSeconds(9));
-        ClientReply reply = encodeAndParse(new Reply.Rollout(1, report, true));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, report));
 
         assertThat(DeployMapper.report(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(report);
-        assertThat(UsageMapper.hosts(encodeAndParse(new Reply.Usage(1, usage())).getUsage()))
+        assertThat(UsageMapper.hosts(
+                        encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
     }
 
@@ -201,10 +217,9 @@ class ReplyTest {
     }
 
     private static void checkGolden(List<Reply> replies) throws IOException {
-        assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
-                Reply.class.getPermittedSubclasses());
+        assertThat(replies.stream().map(FrameLabels::of)).containsExactlyInAnyOrderElementsOf(FrameLabels.ofReplies());
         Map<String, byte[]> frames = new LinkedHashMap<>();
-        replies.forEach(reply -> frames.put(reply.getClass().getSimpleName(), ClientCodec.encode(reply)));
+        replies.forEach(reply -> frames.put(FrameLabels.of(reply), ClientCodec.encode(reply)));
         Golden.check("client-replies.txt", frames);
     }
 
@@ -272,7 +287,7 @@ class ReplyTest {
 
     @Test
     void aRolloutKeepsAllItsFields() throws IOException {
-        ClientReply reply = encodeAndParse(new Reply.Rollout(1, RolloutReport.of(rollout()), true));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())));
 
         assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(rollout());
@@ -344,5 +359,31 @@ class ReplyTest {
         byte[] frame = ClientCodec.encode(reply);
         assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - Framing.LENGTH_BYTES);
         return ClientReply.parseFrom(ByteBuffer.wrap(frame, Framing.LENGTH_BYTES, frame.length - Framing.LENGTH_BYTES));
+    }
+
+    /// For a reply that does not depend on the arguments.
+    private static <R> Reply result(long id, ClientOperation<?, R> operation, R value) {
+        return result(id, operation, null, value);
+    }
+
+    private static <A, R> Reply result(long id, ClientOperation<A, R> operation, A arguments, R value) {
+        return new Reply.Result<>(new Request.Call<>(id, operation, arguments), value);
+    }
+
+    private static Session.Overview overview(Status status, Member member) {
+        Health.Keys keys = new Health.Keys(1, 2, 3, 4, 5, 6, "db", "");
+        Health health = new Health(true, Optional.empty(), Map.of(), Map.of(), keys);
+        Versions versions = new Versions("0.3.0", "0.2", List.of());
+        return new Session.Overview(
+                status,
+                List.of(member),
+                versions,
+                health,
+                List.of(),
+                List.of("seed"),
+                true,
+                List.of(),
+                Duration.ZERO,
+                Map.of());
     }
 }

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.SchemaRule;
+import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.protocol.SchemaMapper;
 import dev.rumor.client.protocol.ServiceMapper;
@@ -15,19 +20,16 @@ import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetRequest;
-import dev.rumor.proto.client.v2.LeaveRequest;
-import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
-import dev.rumor.proto.client.v2.ReceiptsRequest;
-import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -100,6 +102,7 @@ public final class RoundTrip {
     private static ClientRequest toProtobuf(Request source) {
         ClientRequest.Builder request = ClientRequest.newBuilder().setId(source.id());
         switch (source) {
+            case Request.Call<?, ?> call -> setArguments(request, call.arguments());
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
             case Request.Read read -> request.setRead(read(read));
             case Request.Versions versions -> request.setVersions(versions(versions));
@@ -109,20 +112,7 @@ public final class RoundTrip {
                         .setService(catalog.service())
                         .setMembers(catalog.listsMembers())
                         .setFollow(catalog.follows()));
-            case Request.Members members -> request.setMembers(MembersRequest.getDefaultInstance());
-            case Request.Doctor doctor -> request.getDoctorBuilder();
             case Request.Backup backup -> request.getBackupBuilder();
-            case Request.Diagnosis diagnosis -> request.getDiagnosisBuilder().setName(diagnosis.member());
-            case Request.Status status -> request.setStatus(StatusRequest.getDefaultInstance());
-            case Request.Receipts receipts ->
-                request.setReceipts(ReceiptsRequest.newBuilder()
-                        .setOrigin(receipts.origin().toString())
-                        .setNumber(receipts.number()));
-            case Request.Leave leave ->
-                request.setLeave(LeaveRequest.newBuilder()
-                        .setWithinMs(Math.toIntExact(leave.within().toMillis())));
-            case Request.Evict evict -> request.setEvict(evict(evict));
-            case Request.History history -> request.setHistory(HistoryMapper.toProtobuf(history.query()));
             case Request.Revert revert ->
                 request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
                         .setSkipUnknown(revert.skipsUnknown())
@@ -135,22 +125,6 @@ public final class RoundTrip {
                                 .setRestore(write.isRestore()));
             case Request.Get get -> request.setGet(get(get));
             case Request.Watch watch -> request.setWatch(watch(watch));
-            case Request.Usage usage ->
-                request.getUsageBuilder().setKey(usage.key()).setPrefix(usage.isPrefix());
-            case Request.Forget forget ->
-                request.getForgetBuilder()
-                        .setKey(forget.key())
-                        .setPrefix(forget.isPrefix())
-                        .setClient(forget.client())
-                        .setHost(forget.host());
-            case Request.Schemas list -> request.getSchemaBuilder().setList(true);
-            case Request.SetSchema set ->
-                request.setSchema(
-                        SchemaMapper.change(set.message(), set.waitFor()).setSet(SchemaMapper.toProtobuf(set.rule())));
-            case Request.DeleteSchema delete ->
-                request.setSchema(
-                        SchemaMapper.change(delete.message(), delete.waitFor()).setDelete(delete.pattern()));
-            case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
             case Request.Watcher watcher ->
                 request.getWatcherBuilder().setName(watcher.name()).setProblem(watcher.problem());
             case Request.Gate gate ->
@@ -163,7 +137,27 @@ public final class RoundTrip {
         return request.build();
     }
 
-    private static EvictRequest.Builder evict(Request.Evict evict) {
+    private static void setArguments(ClientRequest.Builder request, Object arguments) {
+        switch (arguments) {
+            case com.google.protobuf.Message message ->
+                ClientRequest.getDescriptor().getOneofs().getFirst().getFields().stream()
+                        .filter(field -> field.getMessageType() == message.getDescriptorForType())
+                        .forEach(field -> request.setField(field, message));
+            case RecordId record ->
+                request.getReceiptsBuilder().setOrigin(record.origin()).setNumber(record.number());
+            case Duration within -> request.getLeaveBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
+            case ClusterOperations.Eviction evict -> request.setEvict(evict(evict));
+            case HistoryQuery query -> request.setHistory(HistoryMapper.toProtobuf(query));
+            case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
+                request.setSchema(SchemaMapper.change(message, wait).setSet(SchemaMapper.toProtobuf(rule)));
+            case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
+                request.setSchema(SchemaMapper.change(message, wait).setDelete(pattern));
+            case RolloutCall call -> request.setRollout(RolloutMapper.toProtobuf(call));
+            default -> throw new AssertionError("add a case for " + arguments.getClass());
+        }
+    }
+
+    private static EvictRequest.Builder evict(ClusterOperations.Eviction evict) {
         return EvictRequest.newBuilder()
                 .setName(evict.name())
                 .setForce(evict.force())
