@@ -39,7 +39,7 @@ public record RecordId(String origin, long number) {
         }
         Optional<Format1Id> old = Format1Id.parse(text);
         if (old.isPresent()) {
-            return old.get().toRecordId();
+            return new RecordId(old.get().origin(), old.get().number());
         }
         throw new IllegalArgumentException("'" + text
                 + "' is not a record id: use an id that broadcast or set has printed, as in web-1~0k3f9x/e3k9x0a1b2c4");

@@ -108,11 +108,6 @@ class MaelstromProcessTest extends HostContract {
         }
 
         @Override
-        public List<String> laggingMembers() {
-            return node.laggingMembers();
-        }
-
-        @Override
         public boolean isIdle() {
             return node.isIdle();
         }

@@ -96,9 +96,9 @@ public record Format1Id(String node, long epoch, long sequence) {
         return epoch >>> TAG_BITS << SEQUENCE_BITS | sequence;
     }
 
-    public RecordId toRecordId() {
-        String digits = RecordId.format(tag());
-        return new RecordId(name(node) + "~" + digits.substring(digits.length() - TAG_DIGITS), number());
+    public String origin() {
+        String digits = Integer.toString(tag(), Character.MAX_RADIX);
+        return name(node) + "~" + "0".repeat(TAG_DIGITS - digits.length()) + digits;
     }
 
     @Override

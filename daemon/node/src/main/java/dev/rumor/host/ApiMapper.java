@@ -10,7 +10,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.HealthMapper;
-import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
@@ -125,7 +124,7 @@ public final class ApiMapper {
                 settings.isEphemeral());
     }
 
-    public static Health health(Status status, KeyValues keys, String name) {
+    static Health health(Status status, KeyHealth keys, String name) {
         Map<String, Duration> absentFor = new TreeMap<>();
         for (Status.MemberStatus each : status.members()) {
             if (each.reachability() == Status.Reachability.ABSENT) {

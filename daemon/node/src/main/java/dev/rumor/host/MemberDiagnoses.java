@@ -15,21 +15,21 @@ import org.jspecify.annotations.NullMarked;
 
 /// Converts the evidence of the failure detector to the types of the API.
 @NullMarked
-public final class MemberDiagnoses {
+final class MemberDiagnoses {
 
     private MemberDiagnoses() {}
 
     /// Call this method on the event loop.
     ///
     /// @throws NodeException if no member has this name
-    public static MemberDiagnosis of(ProtocolNode node, String name) {
+    static MemberDiagnosis of(ProtocolNode node, String name) {
         MemberStatus status = node.status().members().stream()
                 .filter(each -> each.member().name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> unknown(name));
-        Observations observations = node.observations(status.member().origin());
+        Observations observations = node.core().observations(status.member().origin());
         Observations.Verdict verdict = observations.verdict();
-        Connectivity connectivity = node.connectivity();
+        Connectivity connectivity = node.core().connectivity();
         return new MemberDiagnosis(
                 ApiMapper.member(status),
                 verdict.isSuspected(),

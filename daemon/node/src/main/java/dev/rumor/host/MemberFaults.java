@@ -1,7 +1,6 @@
 package dev.rumor.host;
 
 import dev.rumor.client.MemberFault;
-import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.DiskFault;
@@ -15,11 +14,11 @@ import org.jspecify.annotations.NullMarked;
 
 /// Reads the faults of the members from their details.
 @NullMarked
-public final class MemberFaults {
+final class MemberFaults {
 
     private MemberFaults() {}
 
-    public static List<MemberFault> of(Status status, Details own, KeyValues keys) {
+    static List<MemberFault> of(Status status, Details own, KeyHealth keys) {
         return of(status, own, keys.contact().clockOffsets(), System.currentTimeMillis());
     }
 

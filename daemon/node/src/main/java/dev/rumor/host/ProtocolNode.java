@@ -7,10 +7,6 @@ import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.cluster.Details;
-import dev.rumor.protocol.liveness.Connectivity;
-import dev.rumor.protocol.liveness.Observations;
-import dev.rumor.protocol.log.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +42,11 @@ public class ProtocolNode {
         return effects;
     }
 
+    /// Only for the reads of [NodeView], which no script replaces.
+    final Node core() {
+        return node;
+    }
+
     public Settings settings() {
         return settings;
     }
@@ -59,17 +60,9 @@ public class ProtocolNode {
         return Optional.of(node.knownMembers());
     }
 
-    Observations observations(Origin member) {
-        return node.observations(member);
-    }
-
     /// Why the log accepts no records, or an empty string.
     public String diskProblem() {
         return node.diskProblem();
-    }
-
-    public Details details() {
-        return node.details();
     }
 
     public boolean isOverloaded() {
@@ -80,10 +73,6 @@ public class ProtocolNode {
         return node.isLivenessKnown();
     }
 
-    public Connectivity connectivity() {
-        return node.connectivity();
-    }
-
     public long membersVersion() {
         return node.membersVersion();
     }
@@ -91,11 +80,6 @@ public class ProtocolNode {
     /// The number of active members, including this node.
     public int activeMembers() {
         return node.activeMembers();
-    }
-
-    /// The active members that have not stored all records of this node.
-    public List<String> laggingMembers() {
-        return node.laggingMembers();
     }
 
     /// Whether all connected peers have received the records that were broadcast here, so that the process can end.

@@ -35,8 +35,7 @@ final class BackupRequests implements BackupStream {
     }
 
     private void open(Answer<BackupPart> answer) {
-        BackupSource opened = new BackupSource(
-                parts.keys(), parts.node().stateNow().settings().name(), this::runOnLoop);
+        BackupSource opened = new BackupSource(parts.keys(), parts.node().view().name(), this::runOnLoop);
         if (!source.complete(opened)) {
             opened.close();
         }

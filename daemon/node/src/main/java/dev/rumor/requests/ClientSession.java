@@ -271,7 +271,9 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<MemberDiagnosis> diagnose(String member) {
         return query(
-                answer -> answer.runOnLoop(() -> answer.succeeded(parts.node().diagnoseNow(member))), maxWait);
+                answer -> answer.runOnLoop(
+                        () -> answer.succeeded(parts.node().view().diagnose(member))),
+                maxWait);
     }
 
     @Override
@@ -287,7 +289,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
     private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {
         return query(
                 answer -> answer.runOnLoop(
-                        () -> answer.succeeded(mapper.apply(parts.node().stateNow()))),
+                        () -> answer.succeeded(mapper.apply(parts.node().view().state()))),
                 maxWait);
     }
 

@@ -31,7 +31,7 @@ record FinalDeparture(NodeRequests parts) {
 
     private CompletableFuture<Boolean> leave() {
         Answer<Boolean> left = new Answer<>(parts.node());
-        if (parts.node().hasPeers()) {
+        if (parts.node().view().hasPeers()) {
             parts.handler()
                     .changeMembership(
                             number -> new Event.LeaveRequested(number, LEAVE_TIMEOUT, true),
@@ -45,7 +45,7 @@ record FinalDeparture(NodeRequests parts) {
     /// The logs whose newest records no other member is known to have. A member has its own records. The only
     /// member of a cluster has nobody to give them to.
     private CompletableFuture<List<Origin>> findLastCopies() {
-        Status status = parts.node().stateNow().status();
+        Status status = parts.node().view().status();
         boolean isSynchronised = parts.keys().contact().isSynchronised();
         boolean isOnlyMember = status.members().size() == 1;
         boolean lacksRecipient = isOnlyMember

@@ -118,7 +118,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
 
     /// The new write would last as long as this node, and state that a member is up which may be gone.
     private void requireOwnPresence(String key, RecordId write) {
-        if (!write.node().equals(keys.parts().node().stateNow().settings().name())) {
+        if (!write.node().equals(keys.parts().node().view().name())) {
             throw new NodeException(
                     ErrorCode.INVALID,
                     "the earlier value of '" + key + "' exists only while " + write.node()
@@ -231,7 +231,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
 
     /// Release 0.2 cannot store the mark, and a revert must also work in its clusters. Runs on the event loop.
     private boolean canMark() {
-        return Checks.findVersionProblem(keys.parts().node().stateNow().status(), ClusterVersion.V0_3, "a mark")
+        return Checks.findVersionProblem(keys.parts().node().view().status(), ClusterVersion.V0_3, "a mark")
                 .isEmpty();
     }
 
@@ -273,7 +273,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 .filter(rollout -> !rollout.phase().hasEnded()
                         && rollout.values().stream().anyMatch(each -> each.key().equals(key)))
                 .forEach(rollout -> places.add("rollout " + rollout.id()));
-        if (keys.parts().node().stateNow().status().members().stream()
+        if (keys.parts().node().view().status().members().stream()
                 .anyMatch(each ->
                         ClusterVersion.supportedBy(each.member().software()).isBefore(ClusterVersion.V0_4))) {
             places.add(Purged.OLDER_RELEASE);

@@ -31,7 +31,7 @@ record MemberRequests(NodeRequests parts, Principal client) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
         answer.runOnLoop(
                 () -> change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
-                    answer.succeeded(parts.node().stateNow().settings().name());
+                    answer.succeeded(parts.node().view().name());
                     parts.node().close();
                 }));
     }
@@ -40,7 +40,7 @@ record MemberRequests(NodeRequests parts, Principal client) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
         byte[] signature = Checks.parse(() -> Base64.getDecoder().decode(approval));
         answer.runOnLoop(() -> {
-            NodeState state = parts.node().stateNow();
+            NodeState state = parts.node().view().state();
             String origin = state.status().members().stream()
                     .filter(each -> each.member().name().equals(name))
                     .map(each -> each.member().origin().toString())

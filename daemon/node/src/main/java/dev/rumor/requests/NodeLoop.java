@@ -1,9 +1,8 @@
 package dev.rumor.requests;
 
-import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.Versions;
 import dev.rumor.doctor.Doctor;
-import dev.rumor.host.NodeState;
+import dev.rumor.host.NodeView;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -24,20 +23,14 @@ public interface NodeLoop {
     /// the event loop.
     void runAfterNextRead(Runnable task);
 
-    /// Call this method on the event loop.
-    NodeState stateNow();
-
-    /// Call this method on the event loop. Throws a `NodeException` if no member has this name.
-    MemberDiagnosis diagnoseNow(String member);
+    /// Use the result on the event loop.
+    NodeView view();
 
     /// Use the result on the event loop, unless a method says otherwise.
     Doctor doctor();
 
     /// Any thread can call this method.
     CompletableFuture<Versions> versions();
-
-    /// Whether another node is connected. Call this method on the event loop.
-    boolean hasPeers();
 
     /// Stops the node.
     CompletableFuture<Void> close();

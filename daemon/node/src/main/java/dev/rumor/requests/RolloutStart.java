@@ -183,7 +183,7 @@ final class RolloutStart {
     }
 
     private void requireVersion(String feature) {
-        Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
+        Checks.findVersionProblem(parts.node().view().status(), ClusterVersion.V0_4, feature)
                 .ifPresent(problem -> {
                     throw problem;
                 });

@@ -49,7 +49,7 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
         }
         String feature = "an instance with " + OlderServices.MORE_TAGS;
         Answer<Boolean> answer = new Answer<>(parts.node());
-        answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().stateNow().status(), ClusterVersion.V0_4, feature)
+        answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().view().status(), ClusterVersion.V0_4, feature)
                 .map(problem -> problem.code() == ErrorCode.NOT_READY
                         ? parts.keys().whyNotReady().orElse(problem)
                         : problem)

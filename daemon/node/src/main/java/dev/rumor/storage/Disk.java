@@ -1,6 +1,5 @@
 package dev.rumor.storage;
 
-import dev.rumor.storage.log.ReservedSpace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +21,9 @@ public interface Disk {
 
     /// The unit in which the operating system reads, writes and allocates files.
     int PAGE_BYTES = 4 << 10;
+
+    /// The space that the log keeps in reserve for a full disk.
+    int RESERVED_BYTES = 64 << 10;
 
     /// Uses a directory of the file system.
     static Disk of(Path directory) {
@@ -78,7 +80,7 @@ public interface Disk {
     default boolean isFullDiskError(IOException error, long bytes) {
         return !(error instanceof SyncFailedException)
                 && (String.valueOf(error.getMessage()).contains("No space left on device")
-                        || !hasSpace(bytes + ReservedSpace.BYTES));
+                        || !hasSpace(bytes + RESERVED_BYTES));
     }
 
     interface File extends Closeable {

@@ -3,7 +3,6 @@ package dev.rumor.tcp;
 import dev.rumor.api.FileProblem;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
 import dev.rumor.doctor.Doctor;
@@ -13,16 +12,15 @@ import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.LoopQueryHost;
-import dev.rumor.host.MemberDiagnoses;
-import dev.rumor.host.MemberFaults;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
-import dev.rumor.host.OwnLineage;
+import dev.rumor.host.NodeView;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.keys.OwnLineage;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
@@ -141,6 +139,7 @@ public final class TcpHost implements NodeLoop {
     private OwnLineage lineage;
     private LocalRollouts rollouts;
     private KeyValues keys;
+    private NodeView view;
     private NodeRequests api;
     private MemberQueries queries;
     private Doctor doctor;
@@ -244,6 +243,7 @@ public final class TcpHost implements NodeLoop {
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
                     options.keys(), started, host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+            host.view = new NodeView(host.node, host.store, host.keys, () -> !host.peerConnections.isEmpty());
             host.lineage = new OwnLineage(options.keys().history().directory(), mergedRestore, host.keys, host.log);
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
             host.api = new NodeRequests(
@@ -294,7 +294,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     private Doctor newDoctor(Optional<Path> dataDir) {
-        Doctor.Host parts = new Doctor.Host(options.name(), () -> stateNow().with(node.connectivity()), queries, loop);
+        Doctor.Host parts = new Doctor.Host(options.name(), view::stateWithConnectivity, queries, loop);
         return new Doctor(parts, keys, security(), dataDir, log);
     }
 
@@ -456,7 +456,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     public CompletableFuture<NodeState> state() {
-        return onLoop(() -> stateNow().with(node.connectivity()));
+        return onLoop(view::stateWithConnectivity);
     }
 
     /// Like [#state], for the one periodic check whose samples show the doctor how old the records are.
@@ -471,7 +471,9 @@ public final class TcpHost implements NodeLoop {
     @Override
     public CompletableFuture<Versions> versions() {
         Versions known = versions;
-        return known != null ? CompletableFuture.completedFuture(known) : onLoop(() -> ApiMapper.versions(stateNow()));
+        return known != null
+                ? CompletableFuture.completedFuture(known)
+                : onLoop(() -> ApiMapper.versions(view.state()));
     }
 
     /// Sends the last messages and closes everything. This takes at most ten seconds, however slow peers and
@@ -544,7 +546,7 @@ public final class TcpHost implements NodeLoop {
             }
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
-                versions = ApiMapper.versions(stateNow());
+                versions = ApiMapper.versions(view.state());
             }
         } catch (RuntimeException | Error bug) {
             log.error("internal error, stopping the node; event: {}", event, bug);
@@ -831,31 +833,13 @@ public final class TcpHost implements NodeLoop {
     }
 
     @Override
-    public boolean hasPeers() {
-        return !peerConnections.isEmpty();
-    }
-
-    @Override
-    public NodeState stateNow() {
-        Status status = node.status();
-        return new NodeState(
-                node.settings(),
-                status,
-                store.recordCount(),
-                node.laggingMembers(),
-                Optional.of(ApiMapper.health(status, keys, options.name())),
-                Optional.empty(),
-                MemberFaults.of(status, node.details(), keys));
+    public NodeView view() {
+        return view;
     }
 
     @Override
     public Doctor doctor() {
         return doctor;
-    }
-
-    @Override
-    public MemberDiagnosis diagnoseNow(String member) {
-        return MemberDiagnoses.of(node, member);
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.

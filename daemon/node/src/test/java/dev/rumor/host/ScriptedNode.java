@@ -5,8 +5,6 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.liveness.Connectivity;
-import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,16 +58,6 @@ public class ScriptedNode extends ProtocolNode {
     }
 
     @Override
-    public Connectivity connectivity() {
-        return new Connectivity(List.of(), List.of(), List.of());
-    }
-
-    @Override
-    Observations observations(Origin member) {
-        return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
-    }
-
-    @Override
     public long membersVersion() {
         return 0;
     }
@@ -83,11 +71,6 @@ public class ScriptedNode extends ProtocolNode {
     @Override
     public int activeMembers() {
         return 0;
-    }
-
-    @Override
-    public List<String> laggingMembers() {
-        return List.of();
     }
 
     @Override

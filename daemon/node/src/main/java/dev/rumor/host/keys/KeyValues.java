@@ -13,6 +13,7 @@ import dev.rumor.history.HistoryOptions;
 import dev.rumor.history.KeyHistory;
 import dev.rumor.host.Callback;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.KeyHealth;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.records.ReadableLogs;
 import dev.rumor.host.records.RequestHandler;
@@ -51,7 +52,7 @@ import java.util.function.LongSupplier;
 /// The keys and values of a node, for clients and for the application.
 ///
 /// Any thread can use [#map], [#watchers] and [#isReadable]. Everything else runs on the node's event loop.
-public final class KeyValues {
+public final class KeyValues implements KeyHealth {
 
     /// @param hideAfter how long a node must be unreachable until its values with `--while-up` are hidden
     /// @param mustJoin see [ReplicaOptions#mustJoin]
@@ -229,6 +230,7 @@ public final class KeyValues {
 
     /// For how long no member is connected; empty if one is, or if the node is a cluster of its own. Any thread can
     /// call this method.
+    @Override
     public Optional<Duration> outOfContact() {
         long since = readiness.outOfContactSince();
         return since == 0
@@ -236,6 +238,7 @@ public final class KeyValues {
                 : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
     }
 
+    @Override
     public Health.Keys usage(String name) {
         return KeyMapper.usage(replica.usage(), name, options.isEphemeral(), refusal());
     }
@@ -253,6 +256,7 @@ public final class KeyValues {
         return contact().isSynchronised();
     }
 
+    @Override
     public Contact contact() {
         return replica.contact();
     }

@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 
 /// A file of zeros. When the disk is full, the file is shortened to make space for the state of the log. The
 /// node can then still start, trim old records, and shut down cleanly.
-public final class ReservedSpace {
+final class ReservedSpace {
     static final String FILE_NAME = "reserve";
-    public static final int BYTES = 64 << 10;
+    static final int BYTES = Disk.RESERVED_BYTES;
 
     private final Disk disk;
     private int size;

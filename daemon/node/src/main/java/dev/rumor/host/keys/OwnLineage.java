@@ -1,6 +1,5 @@
-package dev.rumor.host;
+package dev.rumor.host.keys;
 
-import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
