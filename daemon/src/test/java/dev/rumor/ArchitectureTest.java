@@ -162,14 +162,16 @@ class ArchitectureTest {
     @Test
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
-                        "dev\\.rumor\\.(tcp\\.(ClientHandler|ClientTransport|ConnectionLimits|FairQueue"
+                        "dev\\.rumor\\.(tcp\\.clients\\.(ClientHandler|ClientTransport|FairQueue"
                                 + "|ServiceHandler|RolloutHandler|CatalogStream)"
-                                + "|wire\\.(ClientCodec|Request|Reply|Framing|MalformedException))(\\$.*)?")
+                                + "|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
+                                + "|wire\\.clients\\.(ClientCodec|Request|Reply)"
+                                + "|wire\\.frame\\.(Framing|MalformedException))(\\$.*)?")
                 .forSubtype();
         noClasses()
                 .that()
-                .haveNameMatching(
-                        "dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
+                .haveNameMatching("dev\\.rumor\\.tcp\\.clients\\."
+                        + "(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);
@@ -198,7 +200,7 @@ class ArchitectureTest {
                                         "dev.rumor.dns..",
                                         "dev.rumor.consul..",
                                         "dev.rumor.bench..")
-                                .or(resideInAPackage("dev.rumor.wire").and(framing))
+                                .or(resideInAPackage("dev.rumor.wire.frame").and(framing))
                                 .or(belongToAnyOf(Authenticator.class)))
                 .check(CLASSES);
     }
@@ -231,6 +233,34 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("dev.rumor.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /// The released package of the client is the exception: it has both the values that its subpackages convert, and
+    /// the `RumorClient` that calls them.
+    @Test
+    void subpackagesHaveNoCycles() {
+        DescribedPredicate<JavaClass> clientParts =
+                resideInAnyPackage("dev.rumor.client.protocol", "dev.rumor.client.security", "dev.rumor.client.text");
+        DescribedPredicate<JavaClass> unchecked =
+                resideInAnyPackage("dev.rumor", "dev.rumor.protocol..", "dev.rumor.consul..", "dev.rumor.services..");
+        slices().matching("dev.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("dev.rumor.client"), clientParts)
+                .check(CLASSES.that(DescribedPredicate.not(unchecked)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tcp, channel peers clients", "wire, frame records peers questions entries clients"})
+    void theTransportHasOrderedPackages(String parent, String order) {
+        aSubpackageUsesOnlyThoseBeforeIt(parent, order);
+        noClasses()
+                .that()
+                .resideInAPackage("dev.rumor." + parent + ".*")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dev.rumor." + parent)
+                .check(CLASSES);
     }
 
     /// Both classes of each listed pair are in the public API of a release, so neither can get another name.

@@ -3,7 +3,7 @@ package dev.rumor.bench;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rumor.client.Address;
-import dev.rumor.tcp.EventLoops;
+import dev.rumor.tcp.channel.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,6 +1,6 @@
 package dev.rumor.bench;
 
-import dev.rumor.tcp.EventLoops;
+import dev.rumor.tcp.channel.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;

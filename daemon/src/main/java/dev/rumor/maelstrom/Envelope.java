@@ -1,6 +1,6 @@
 package dev.rumor.maelstrom;
 
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.util.LinkedHashMap;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

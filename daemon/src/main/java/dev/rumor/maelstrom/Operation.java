@@ -1,7 +1,7 @@
 package dev.rumor.maelstrom;
 
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;

@@ -12,7 +12,7 @@ import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StateMap;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.rumor.maelstrom;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.StateRecordId;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

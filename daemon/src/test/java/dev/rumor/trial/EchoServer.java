@@ -1,6 +1,6 @@
 package dev.rumor.trial;
 
-import dev.rumor.tcp.EventLoops;
+import dev.rumor.tcp.channel.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -12,7 +12,7 @@ import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.wire.DoctorCodec;
+import dev.rumor.wire.questions.DoctorCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

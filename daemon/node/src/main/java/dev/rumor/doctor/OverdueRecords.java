@@ -4,7 +4,7 @@ import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.wire.DoctorCodec.Overdue;
+import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

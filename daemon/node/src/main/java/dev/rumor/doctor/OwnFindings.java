@@ -14,7 +14,7 @@ import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.wire.DoctorCodec.Overdue;
+import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rumor.doctor;
 
 import dev.rumor.api.WatcherState;
 import dev.rumor.client.Finding;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

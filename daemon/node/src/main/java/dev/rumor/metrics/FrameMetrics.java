@@ -1,9 +1,9 @@
 package dev.rumor.metrics;
 
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.FrameLabels;
-import dev.rumor.wire.Reply;
-import dev.rumor.wire.Request;
+import dev.rumor.wire.clients.FrameLabels;
+import dev.rumor.wire.clients.Reply;
+import dev.rumor.wire.clients.Request;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

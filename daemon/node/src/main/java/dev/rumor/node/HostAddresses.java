@@ -2,7 +2,7 @@ package dev.rumor.node;
 
 import dev.rumor.client.Address;
 import dev.rumor.node.HostInterfaces.LocalAddress;
-import dev.rumor.tcp.Ipv6Zones;
+import dev.rumor.tcp.peers.Ipv6Zones;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

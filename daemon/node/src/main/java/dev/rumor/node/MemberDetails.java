@@ -2,7 +2,7 @@ package dev.rumor.node;
 
 import dev.rumor.client.security.Encoding;
 import dev.rumor.protocol.cluster.Details;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;

@@ -8,8 +8,8 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
-import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.RecordCodec;
 import java.util.List;
 import java.util.Optional;
 

@@ -18,7 +18,7 @@ import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.StoredRecord;
+import dev.rumor.wire.records.StoredRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;

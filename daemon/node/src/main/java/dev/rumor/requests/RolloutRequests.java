@@ -18,7 +18,7 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

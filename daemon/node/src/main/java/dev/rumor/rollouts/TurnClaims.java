@@ -1,6 +1,6 @@
 package dev.rumor.rollouts;
 
-import dev.rumor.wire.TurnCodec.Claim;
+import dev.rumor.wire.questions.TurnCodec.Claim;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.health.HealthNotice;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

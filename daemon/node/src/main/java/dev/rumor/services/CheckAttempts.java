@@ -9,7 +9,7 @@ import dev.rumor.net.CheckProbe.Result;
 import dev.rumor.net.GrpcCheckExchange;
 import dev.rumor.net.HttpCheckExchange;
 import dev.rumor.net.TcpCheckExchange;
-import dev.rumor.wire.GrpcHealthCodec;
+import dev.rumor.wire.entries.GrpcHealthCodec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

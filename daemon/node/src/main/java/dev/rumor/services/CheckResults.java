@@ -2,8 +2,8 @@ package dev.rumor.services;
 
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
-import dev.rumor.wire.Registration;
-import dev.rumor.wire.RegistrationCodec;
+import dev.rumor.wire.entries.Registration;
+import dev.rumor.wire.entries.RegistrationCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

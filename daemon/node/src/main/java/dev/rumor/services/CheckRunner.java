@@ -5,7 +5,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.net.CheckProbe.Result;
 import dev.rumor.protocol.health.HealthNotice;
-import dev.rumor.wire.Registration.Check;
+import dev.rumor.wire.entries.Registration.Check;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

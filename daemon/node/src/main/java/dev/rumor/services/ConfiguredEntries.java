@@ -7,7 +7,7 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.rumor.services;
 
 import dev.rumor.protocol.health.HealthNotice;
-import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.entries.CheckEvidence;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.services.ServiceBuilder.Instance;
 import dev.rumor.services.ServiceBuilder.Place;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

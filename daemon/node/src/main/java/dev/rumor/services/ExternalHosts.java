@@ -2,7 +2,7 @@ package dev.rumor.services;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.services.ServiceBuilder.Instance;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.keys.OwnedEntries;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

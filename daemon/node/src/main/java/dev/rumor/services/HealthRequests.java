@@ -11,7 +11,7 @@ import dev.rumor.protocol.health.HealthAnnouncer;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.HealthNotice.State;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.protocol.health.HealthAnnouncer;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.HealthNotice.Item;
-import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.entries.CheckEvidence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.rumor.services;
 import dev.rumor.client.CheckState;
 import dev.rumor.protocol.health.HealthNotice.Item;
 import dev.rumor.protocol.health.HealthNotice.State;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

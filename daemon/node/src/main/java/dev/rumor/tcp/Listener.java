@@ -3,6 +3,8 @@ package dev.rumor.tcp;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
+import dev.rumor.tcp.channel.Channels;
+import dev.rumor.tcp.channel.PendingConnections;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -43,9 +43,22 @@ import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DiskTask;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.Backpressure;
-import dev.rumor.wire.HandshakeFields;
-import dev.rumor.wire.RunCodec;
+import dev.rumor.tcp.channel.Channels;
+import dev.rumor.tcp.channel.ConnectionLimits;
+import dev.rumor.tcp.channel.EventLoops;
+import dev.rumor.tcp.channel.Handover;
+import dev.rumor.tcp.channel.PendingConnections;
+import dev.rumor.tcp.clients.ClientConnections;
+import dev.rumor.tcp.peers.CrossZoneBytes;
+import dev.rumor.tcp.peers.NodeSignatures;
+import dev.rumor.tcp.peers.PeerConnection;
+import dev.rumor.tcp.peers.PeerConnections;
+import dev.rumor.tcp.peers.PeerDialer;
+import dev.rumor.tcp.peers.PeerHost;
+import dev.rumor.tcp.peers.PeerManager;
+import dev.rumor.wire.frame.Backpressure;
+import dev.rumor.wire.peers.HandshakeFields;
+import dev.rumor.wire.records.RunCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
@@ -109,7 +122,7 @@ public final class TcpHost implements NodeLoop {
     /// connections.
     static final long MAX_BACKLOG_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 32L << 20);
 
-    static final String STOPPED = "the node has stopped";
+    private static final String STOPPED = ClientConnections.STOPPED;
     private static final int STOP_TIMEOUT_SECONDS = 2;
 
     /// The node runs its own checks at multiples of five seconds after this time.
@@ -151,11 +164,6 @@ public final class TcpHost implements NodeLoop {
 
     private boolean versionsMayHaveChanged = true;
     private boolean areClientsPaused;
-
-    /// The version of the member list in which [#presentMembers] were counted.
-    private long countedVersion = -1;
-
-    private int presentMembers;
 
     /// Belongs to the event loop of the clients.
     private boolean isWakeScheduled;
@@ -211,8 +219,11 @@ public final class TcpHost implements NodeLoop {
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
-        this.peers = new PeerManager(this, options, channels, accepted, peerConnections);
-        this.clients = new ClientConnections(this, options, accepted);
+        var ofPeers =
+                new PeerManager.Options(options.name(), options.cluster(), options.seeds(), options.security(), log);
+        this.peers = new PeerManager(new ForPeers(), ofPeers, channels, accepted, peerConnections);
+        var ofClients = new ClientConnections.Options(options.maxClients(), options.observer(), log);
+        this.clients = new ClientConnections(this::api, this::post, ofClients, accepted);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
@@ -378,7 +389,7 @@ public final class TcpHost implements NodeLoop {
             handle(lastDiskChange);
         }
         identity.loaded().ifPresent(this::handle);
-        knownMembers().ifPresent(lineage::start);
+        node.knownMembers().ifPresent(lineage::start);
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
@@ -805,31 +816,8 @@ public final class TcpHost implements NodeLoop {
 
     // --- state, on the event loop
 
-    Optional<KnownMembers> knownMembers() {
-        return node.knownMembers();
-    }
-
-    OwnLineage lineage() {
-        return lineage;
-    }
-
     private HandshakeFields handshakeFields(PeerConnection connection) {
         return peers.handshakeFields(connection);
-    }
-
-    boolean isClusterOverloaded() {
-        return node.isOverloaded();
-    }
-
-    /// See [PeerDialer.Network#presentMembers].
-    int presentMembers() {
-        if (countedVersion != node.membersVersion()) {
-            countedVersion = node.membersVersion();
-            presentMembers = (int) node.status().members().stream()
-                    .filter(each -> each.reachability() != Status.Reachability.ABSENT)
-                    .count();
-        }
-        return keys.whyNotReady().isPresent() ? 0 : presentMembers;
     }
 
     @Override
@@ -855,7 +843,7 @@ public final class TcpHost implements NodeLoop {
                 new QueueLevel("peer_buffers", Unit.BYTES, ofPeers.bufferedBytes(), maxBuffered),
                 new QueueLevel("clients", Unit.ENTRIES, ofClients.clients(), options.maxClients()),
                 new QueueLevel("client_buffers", Unit.BYTES, ofClients.bufferedBytes(), maxBuffered),
-                new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientHandler.MAX_UNANSWERED_BYTES),
+                new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientConnections.MAX_UNANSWERED_BYTES),
                 new QueueLevel("send_buffer", Unit.BYTES, unsent, Channels.WRITE_BUFFER_LIMITS.high()),
                 new QueueLevel(
                         "startup_broadcasts", Unit.BYTES, requests.queuedBytes(), RequestHandler.MAX_QUEUED_BYTES),
@@ -915,7 +903,7 @@ public final class TcpHost implements NodeLoop {
 
     /// Completes [#ended] if all connections are closed and the node has received all their events. The event
     /// for the last peer can arrive after its connection is closed.
-    void finishStopIfDisconnected() {
+    private void finishStopIfDisconnected() {
         if (connectionsClosed && peerConnections.isEmpty() && !closed) {
             closed = true;
             alarm.cancel();
@@ -936,6 +924,60 @@ public final class TcpHost implements NodeLoop {
                     ended.completeExceptionally(failure);
                 }
             });
+        }
+    }
+
+    private final class ForPeers implements PeerHost {
+
+        /// The version of the member list in which [#presentMembers] were counted.
+        private long countedVersion = -1;
+
+        private int presentMembers;
+
+        @Override
+        public void handle(Event event) {
+            TcpHost.this.handle(event);
+        }
+
+        @Override
+        public void post(Runnable task) {
+            TcpHost.this.post(task);
+        }
+
+        @Override
+        public List<String> advertised() {
+            return TcpHost.this.advertised();
+        }
+
+        @Override
+        public void disconnected() {
+            finishStopIfDisconnected();
+        }
+
+        @Override
+        public Optional<KnownMembers> knownMembers() {
+            return node.knownMembers();
+        }
+
+        @Override
+        public OwnLineage lineage() {
+            return lineage;
+        }
+
+        @Override
+        public boolean isClusterOverloaded() {
+            return node.isOverloaded();
+        }
+
+        @Override
+        public int presentMembers() {
+            if (countedVersion != node.membersVersion()) {
+                countedVersion = node.membersVersion();
+                presentMembers = (int) node.status().members().stream()
+                        .filter(each -> each.reachability() != Status.Reachability.ABSENT)
+                        .count();
+            }
+            return keys.whyNotReady().isPresent() ? 0 : presentMembers;
         }
     }
 }

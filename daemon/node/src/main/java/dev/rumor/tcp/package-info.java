@@ -1,20 +1,17 @@
-/// Runs a node over TCP. A message passes through these classes:
+/// Runs a node over TCP. `channel` has the parts that all connections share; `peers` and `clients` build on it. None of
+/// them uses this package.
 ///
-/// 1. [dev.rumor.tcp.Listener] accepts the connection. [dev.rumor.tcp.PeerDialer] decides when this node
-///    connects to a peer itself.
-/// 2. [dev.rumor.tcp.ProtocolDetector] reads the first four bytes and passes the connection to
-///    [dev.rumor.tcp.PeerManager] or [dev.rumor.tcp.ClientConnections].
-/// 3. [dev.rumor.tcp.PeerHandler] decodes the messages of a peer, and [dev.rumor.tcp.ClientHandler] the
-///    requests of a client. Both become an [dev.rumor.protocol.Event].
-/// 4. [dev.rumor.tcp.TcpHost] passes the event to the node and performs the [dev.rumor.protocol.Effect]s that
-/// the node returns: it sends messages with [dev.rumor.tcp.PeerConnections], stores records, answers clients and
-/// sets the [dev.rumor.tcp.Alarm].
+/// | Class | Purpose |
+/// |---|---|
+/// | `TcpHost` | connects all parts, passes events to the node and performs its effects |
+/// | `Listener` | accepts connections |
+/// | `ProtocolDetector` | reads the first four bytes, and passes the connection to `peers` or `clients` |
+/// | `Alarm` | the timer of the node |
+/// | `SavedIdentity` | remembers whether the cluster has accepted or refused this node |
+/// | `Address` | a deprecated type of release 0.1 |
 ///
-/// Everything runs on the node's event loop, except name lookups and disk access. Therefore there are no locks.
-///
-/// All resources are limited. [dev.rumor.tcp.PendingConnections] limits connections without a handshake, and
-/// [dev.rumor.tcp.ConnectionLimits] the connections of peers and clients and their memory.
-/// [dev.rumor.host.DropReason] lists the reasons why a connection is refused or closed.
+/// A node and the connections of its peers belong to one event loop, so they need no locks. Clients, TLS handshakes,
+/// name lookups and disk access run on other threads.
 ///
 /// This package is internal and can change in any release, except for the types in `docs/java.md`.
 package dev.rumor.tcp;

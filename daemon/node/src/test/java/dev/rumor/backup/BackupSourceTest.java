@@ -21,7 +21,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

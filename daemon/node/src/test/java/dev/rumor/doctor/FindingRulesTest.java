@@ -16,7 +16,7 @@ import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Connectivity.BrokenLink;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.wire.DoctorCodec.Overdue;
+import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.wire.DoctorCodec.Overdue;
+import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

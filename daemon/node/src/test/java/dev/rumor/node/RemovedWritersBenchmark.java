@@ -5,7 +5,7 @@ import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.storage.keys.SqliteRowStore;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.rumor.rollouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.wire.TurnCodec.Claim;
+import dev.rumor.wire.questions.TurnCodec.Claim;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

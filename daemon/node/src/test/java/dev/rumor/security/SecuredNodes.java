@@ -16,7 +16,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.peers.PeerCodec;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.ssl.SslContext;

@@ -14,7 +14,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.health.HealthNotice;
-import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.entries.CheckEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

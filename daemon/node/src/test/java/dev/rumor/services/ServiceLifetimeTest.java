@@ -24,7 +24,7 @@ import dev.rumor.node.TestNodes;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.storage.log.SampleData;
-import dev.rumor.wire.RegistrationCodec;
+import dev.rumor.wire.entries.RegistrationCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -16,7 +16,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.entry.SystemKeys;
-import dev.rumor.wire.RegistrationCodec;
+import dev.rumor.wire.entries.RegistrationCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

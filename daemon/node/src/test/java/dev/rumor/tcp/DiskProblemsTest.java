@@ -140,7 +140,8 @@ class DiskProblemsTest {
             assertThat(client.status().connected()).isEqualTo(1);
         }
         assertThat(backlogBytes(full)).isLessThan(TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
-        assertThat(CompletableFuture.supplyAsync(peer::hasPeers, peer.loop()).join())
+        assertThat(CompletableFuture.supplyAsync(peer.view()::hasPeers, peer.loop())
+                        .join())
                 .isTrue();
 
         disk.freeSpace();

@@ -8,6 +8,7 @@ import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.records.RunCodec;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

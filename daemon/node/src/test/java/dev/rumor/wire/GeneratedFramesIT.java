@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.tcp.TlsPipe;
+import dev.rumor.tcp.channel.TlsPipe;
+import dev.rumor.wire.clients.ClientCodec;
+import dev.rumor.wire.clients.RequestRoundTrip;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.peers.FrameGenerator;
+import dev.rumor.wire.peers.PeerCodec;
+import dev.rumor.wire.peers.RoundTrip;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -63,7 +69,7 @@ class GeneratedFramesIT {
         TlsPipe generator = new TlsPipe(FrameGenerator.forClients(SEED), directory);
         long before = usedMemory();
         for (int k = 0; k < CLIENT_FRAMES; k++) {
-            decode(k, generator.next(), ClientCodec::decodeRequest, RoundTrip::checkClientFrame);
+            decode(k, generator.next(), ClientCodec::decodeRequest, RequestRoundTrip::checkClientFrame);
         }
         assertThat(usedMemory() - before).isLessThan(RETAINED_BYTES);
         assertThat(valid).isBetween(CLIENT_FRAMES / 10, CLIENT_FRAMES * 9 / 10);

@@ -13,10 +13,10 @@ import java.util.Map;
 /// Compares encoded messages with the files in `src/test/resources/golden`. Each line has a name and the bytes
 /// in hexadecimal. A difference means that the protocol has changed. If you want to change the protocol, run the
 /// tests with `-Dgolden.update=true` and review the changed files.
-final class Golden {
+public final class Golden {
     private Golden() {}
 
-    static void check(String file, Map<String, byte[]> frames) throws IOException {
+    public static void check(String file, Map<String, byte[]> frames) throws IOException {
         List<String> lines = new ArrayList<>();
         frames.forEach((name, bytes) -> lines.add(name + " " + HexFormat.of().formatHex(bytes)));
         Path path = Path.of("src/test/resources/golden", file);

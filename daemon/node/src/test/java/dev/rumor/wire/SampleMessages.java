@@ -12,18 +12,20 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.records.RecordCodec;
+import dev.rumor.wire.records.RunCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// One message of each type, with a value in each field.
 public final class SampleMessages {
-    static final Origin ORIGIN = new Origin("web-1", 0x7afe0001);
-    static final Origin OTHER = new Origin("db", 7);
-    static final long MILLIS = 1_763_600_000_123L;
-    static final long CLOCK = MILLIS << 16 | 7;
+    public static final Origin ORIGIN = new Origin("web-1", 0x7afe0001);
+    public static final Origin OTHER = new Origin("db", 7);
+    public static final long MILLIS = 1_763_600_000_123L;
+    public static final long CLOCK = MILLIS << 16 | 7;
 
     /// The number of the first record of [#ORIGIN].
-    static final long FIRST = MILLIS << Position.CLOCK_SHIFT;
+    public static final long FIRST = MILLIS << Position.CLOCK_SHIFT;
 
     static final Member MEMBER =
             new Member(ORIGIN, 3, true, MILLIS, true, List.of("10.0.0.1:7400", "[::1]:7400"), "0.1.0");
@@ -122,7 +124,7 @@ public final class SampleMessages {
     }
 
     /// A run with these texts as records of the topic `t`.
-    static Run run(long first, String... texts) {
+    public static Run run(long first, String... texts) {
         return run(Position.START, first, texts);
     }
 
@@ -133,11 +135,11 @@ public final class SampleMessages {
                 List.of(texts).stream().map(SampleMessages::record).toList());
     }
 
-    static byte[] record(String text) {
+    public static byte[] record(String text) {
         return RecordCodec.encode("t", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static Run encode(Position previous, long first, List<byte[]> records) {
+    public static Run encode(Position previous, long first, List<byte[]> records) {
         return RunCodec.encode(new Effect.AppendOwn(ORIGIN, previous, first, CLOCK, List.of(new Run.Draft(records))));
     }
 }

@@ -7,6 +7,12 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.wire.clients.RequestRoundTrip;
+import dev.rumor.wire.frame.Framing;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.peers.RoundTrip;
+import dev.rumor.wire.records.CursorCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +42,7 @@ class WireFuzzTest {
     @FuzzTest
     void anyClientFrameIsDecodedOrRefused(byte[] frame) {
         try {
-            RoundTrip.checkClientFrame(ByteBuffer.wrap(frame));
+            RequestRoundTrip.checkClientFrame(ByteBuffer.wrap(frame));
         } catch (MalformedException invalid) {
             // Invalid frames must cause this exception.
         }

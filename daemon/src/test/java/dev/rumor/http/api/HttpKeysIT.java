@@ -10,7 +10,7 @@ import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;

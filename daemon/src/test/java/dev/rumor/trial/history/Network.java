@@ -1,9 +1,9 @@
 package dev.rumor.trial.history;
 
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.Framing;
-import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.frame.Framing;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.peers.PeerCodec;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

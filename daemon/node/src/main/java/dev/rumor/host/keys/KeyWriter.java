@@ -19,7 +19,7 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -14,7 +14,7 @@ import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

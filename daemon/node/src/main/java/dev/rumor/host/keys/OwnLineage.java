@@ -6,7 +6,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.RestoreMark;
-import dev.rumor.wire.Lineage;
+import dev.rumor.wire.peers.Lineage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

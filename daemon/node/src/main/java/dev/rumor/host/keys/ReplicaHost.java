@@ -25,7 +25,7 @@ import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.storage.keys.KeyStorage;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

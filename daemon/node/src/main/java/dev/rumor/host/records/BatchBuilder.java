@@ -3,7 +3,7 @@ package dev.rumor.host.records;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.RecordScanner;
+import dev.rumor.wire.records.RecordScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.rumor.host.records;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.RetiredOrigins;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

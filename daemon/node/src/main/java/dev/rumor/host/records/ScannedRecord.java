@@ -4,7 +4,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordView;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.RecordScanner;
+import dev.rumor.wire.records.RecordScanner;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 

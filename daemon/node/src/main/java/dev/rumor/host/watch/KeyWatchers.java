@@ -9,7 +9,7 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.Snapshot;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.rumor.host.watch;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.WatchPosition;
-import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.records.CursorCodec;
 import java.lang.ref.WeakReference;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.StateChange;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,7 @@ import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.StoreOptions;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.Block;
 import dev.rumor.storage.log.BufferedFileReader;
 import dev.rumor.storage.log.Segment;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

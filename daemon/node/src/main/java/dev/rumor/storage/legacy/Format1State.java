@@ -6,7 +6,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.legacy.Format1Sequences.Range;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

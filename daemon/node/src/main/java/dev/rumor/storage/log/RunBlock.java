@@ -3,8 +3,8 @@ package dev.rumor.storage.log;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.RunCodec;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.RunCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -10,7 +10,7 @@ import dev.rumor.storage.log.FaultyDisk;
 import dev.rumor.storage.log.StateChange;
 import dev.rumor.storage.log.StoreOptions;
 import dev.rumor.storage.log.TestStore;
-import dev.rumor.wire.Format1Stream;
+import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

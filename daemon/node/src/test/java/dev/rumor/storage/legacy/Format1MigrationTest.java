@@ -20,7 +20,7 @@ import dev.rumor.storage.log.SampleData;
 import dev.rumor.storage.log.Segment;
 import dev.rumor.storage.log.StoreOptions;
 import dev.rumor.storage.log.TestStore;
-import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

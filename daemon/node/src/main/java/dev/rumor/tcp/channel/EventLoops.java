@@ -1,0 +1,112 @@
+package dev.rumor.tcp.channel;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.kqueue.KQueue;
+import io.netty.channel.kqueue.KQueueIoHandler;
+import io.netty.channel.kqueue.KQueueServerSocketChannel;
+import io.netty.channel.kqueue.KQueueSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The event loops of this process. Each one has a thread. Each node uses one event loop for its lifetime, and
+/// several nodes can share it. One further loop serves the clients of all nodes. The threads start with the first
+/// node and end with the last.
+///
+/// io_uring is not used: many container runtimes forbid it, and [FlushQueue] already provides its main
+/// advantage, fewer system calls.
+public final class EventLoops {
+
+    /// Applications can name this logger in their settings, so its name does not follow the package.
+    private static final Logger LOG = LoggerFactory.getLogger("dev.rumor.tcp.EventLoops");
+    private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 8);
+
+    private static EventLoops shared;
+    private static int users;
+
+    public final Transport transport = Transport.best();
+    private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
+            THREADS, new DefaultThreadFactory("rumor-loop", true), transport.handlers());
+
+    private final EventLoopGroup clients =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("rumor-clients", true), transport.handlers());
+
+    private EventLoops() {
+        LOG.debug("using {} for network I/O", transport);
+    }
+
+    /// Call [#release] when the event loops are no longer needed.
+    public static synchronized EventLoops acquire() {
+        if (users++ == 0) {
+            shared = new EventLoops();
+        }
+        return shared;
+    }
+
+    public static synchronized void release() {
+        if (--users == 0) {
+            shared.group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            shared.clients.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            shared = null;
+        }
+    }
+
+    public EventLoop next() {
+        return group.next();
+    }
+
+    /// The loop that accepts connections and serves clients. No node runs on it.
+    public EventLoop forClients() {
+        return clients.next();
+    }
+
+    public enum Transport {
+        EPOLL,
+        KQUEUE,
+        NIO;
+
+        static Transport best() {
+            if (Epoll.isAvailable()) {
+                return EPOLL;
+            }
+            return KQueue.isAvailable() ? KQUEUE : NIO;
+        }
+
+        IoHandlerFactory handlers() {
+            return switch (this) {
+                case EPOLL -> EpollIoHandler.newFactory();
+                case KQUEUE -> KQueueIoHandler.newFactory();
+                case NIO -> NioIoHandler.newFactory();
+            };
+        }
+
+        public Class<? extends ServerChannel> serverChannel() {
+            return switch (this) {
+                case EPOLL -> EpollServerSocketChannel.class;
+                case KQUEUE -> KQueueServerSocketChannel.class;
+                case NIO -> NioServerSocketChannel.class;
+            };
+        }
+
+        public Class<? extends Channel> clientChannel() {
+            return switch (this) {
+                case EPOLL -> EpollSocketChannel.class;
+                case KQUEUE -> KQueueSocketChannel.class;
+                case NIO -> NioSocketChannel.class;
+            };
+        }
+    }
+}

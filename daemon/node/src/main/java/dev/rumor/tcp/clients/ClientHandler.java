@@ -1,0 +1,717 @@
+package dev.rumor.tcp.clients;
+
+import dev.rumor.api.BackupStream;
+import dev.rumor.api.Batches;
+import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.NodeApi;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RevertProgress;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.Rights;
+import dev.rumor.net.Loops;
+import dev.rumor.net.Sockets;
+import dev.rumor.tcp.channel.ConnectionLimits;
+import dev.rumor.tcp.channel.RightsListener;
+import dev.rumor.wire.clients.ClientCodec;
+import dev.rumor.wire.clients.Reply;
+import dev.rumor.wire.clients.Request;
+import dev.rumor.wire.frame.Framing;
+import dev.rumor.wire.frame.MalformedException;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+
+/// Translates the requests of one client into calls of a [Session]. It stops reading from the connection while the
+/// client has too many unanswered broadcasts, while a read is in progress, and while the client does not read its
+/// replies.
+final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implements Principal, RightsListener {
+
+    /// Maximum size of a client's unanswered broadcasts.
+    static final long MAX_UNANSWERED_BYTES = 4 << 20;
+
+    /// If all clients together have more unanswered bytes, each of them can send only one request at a time. The
+    /// node would refuse requests if too many of them waited for room in its log.
+    private static final long MAX_TOTAL_UNANSWERED_BYTES = 8 << 20;
+
+    private static final String INCOMPLETE_LIST = "the list is incomplete, because the keys have changed faster than"
+            + " this client has read them, or the node is stopping; try again";
+
+    /// Heartbeats of checks must not wait for a slow disk. Requests up to this size therefore pass the backpressure of
+    /// the node, unless they follow an unanswered write.
+    private static final int MAX_EXEMPT_BYTES = 8 << 10;
+
+    /// Memory that an unanswered record uses in addition to its bytes.
+    private static final int RECORD_OVERHEAD_BYTES = 64;
+
+    /// The request for a revert is small, but its values and its reply can be large.
+    private static final int REVERT_OVERHEAD_BYTES = 1 << 20;
+
+    /// Maximum number of unanswered requests of a client, apart from its broadcasts and writes.
+    private static final int MAX_UNANSWERED_QUERIES = 4_096;
+
+    /// Larger batches are encoded on another thread. For smaller ones, the change of threads would take longer.
+    private static final int MAX_RECORDS_ON_LOOP = 32;
+
+    /// A watcher gets an empty batch after this time without changes, which shows that the node is alive.
+    static final int HEARTBEAT_SECONDS = 2;
+
+    /// A client has a time limit of its own, and closes the connection when it is exceeded.
+    private static final Duration MAX_WAIT = Duration.ofDays(1);
+
+    private final Session session;
+    private final ServiceHandler services;
+    private final RolloutHandler rollouts;
+    private final ClientTransport transport;
+    private final FairQueue readQueue;
+    private final Framing.Decoder framing;
+    private final ConnectionLimits.LimitedConnection connection;
+    private final Logger log;
+    private final Deque<OrderedReply> orderedReplies = new ArrayDeque<>();
+
+    /// The reads and watches that have not ended.
+    private final Deque<Request> reads = new ArrayDeque<>();
+
+    /// The oldest read, and the task that requests its next batch; null if it has not started yet.
+    private Batches<?> stream;
+
+    private Runnable requestBatch;
+    private boolean waitsForBatch;
+    private Future<?> heartbeat;
+
+    /// The requests that the node has not answered, to cancel them when the client goes away.
+    private final Set<CompletableFuture<?>> unanswered = new HashSet<>();
+
+    /// The last request that can be large, or whose reply can be.
+    private CompletableFuture<?> largeQuery;
+
+    /// The name that the client has stated.
+    private String user = "";
+
+    private ClientIdentity identity = ClientIdentity.UNNAMED;
+
+    /// The session with this identity, for the reads of keys.
+    private Session reader;
+
+    /// Null unless the oldest read is a backup that has started.
+    private BackupStream backup;
+
+    /// The start of the oldest read.
+    private CompletableFuture<? extends Batches<?>> opening;
+
+    /// The result of the last broadcast that stops after a failure; null if there was none.
+    private CompletableFuture<?> lastInSequence;
+
+    private final AtomicLong totalUnansweredBytes;
+    private long unansweredBytes;
+
+    /// Whether the last request was a broadcast or a write.
+    private boolean hasWritten;
+
+    private boolean closing;
+    private Channel channel;
+
+    /// Watchers read the rights on another thread.
+    private volatile Rights rights = new Rights("anonymous", List.of());
+
+    /// @param readQueue runs the reads of all clients
+    /// @param totalUnansweredBytes is shared by all clients of the node
+    ClientHandler(
+            NodeApi node,
+            ClientTransport transport,
+            FairQueue readQueue,
+            AtomicLong totalUnansweredBytes,
+            Framing.Decoder framing,
+            ConnectionLimits.LimitedConnection connection,
+            Logger log) {
+        this.session = node.open(this, MAX_WAIT);
+        this.reader = session;
+        this.services = new ServiceHandler(session, this::post);
+        this.rollouts = new RolloutHandler(session);
+        this.transport = transport;
+        this.readQueue = readQueue;
+        this.totalUnansweredBytes = totalUnansweredBytes;
+        this.framing = framing;
+        this.connection = connection;
+        this.log = log;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        channel = context.channel();
+        updateRights();
+        framing.exempt(length -> length <= MAX_EXEMPT_BYTES && (!hasWritten || unansweredBytes == 0));
+    }
+
+    /// Looks up the rights of the client, and closes the connection if the client or its read is no longer
+    /// permitted.
+    @Override
+    public void updateRights() {
+        Optional<Rights> current = transport.rights(channel);
+        current.ifPresent(found -> rights = found);
+        if (current.isPresent() && (stream == null || stream.isPermitted())) {
+            return;
+        }
+        boolean reconnects = current.isPresent()
+                && reads.peek() instanceof Request.Watch watch
+                && rights.watchDenial(watch.prefix()).isEmpty();
+        rollouts.interrupted("its credentials or rights have changed", reconnects);
+        if (beginClosing()) {
+            transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' have changed");
+        }
+    }
+
+    @Override
+    public Rights rights() {
+        return rights;
+    }
+
+    @Override
+    public boolean isOnThisHost() {
+        return Sockets.isSameHost(channel.localAddress(), channel.remoteAddress());
+    }
+
+    @Override
+    public String address() {
+        return Sockets.text(channel.remoteAddress());
+    }
+
+    long unansweredBytes() {
+        return unansweredBytes;
+    }
+
+    // --- requests
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws MalformedException {
+        if (closing) {
+            return;
+        }
+        connection.frameReceived();
+        Request request = ClientCodec.decodeRequest(frame.nioBuffer());
+        hasWritten = request instanceof Request.Broadcast || request instanceof Request.Write;
+        serve(request.id(), request, frame.readableBytes());
+        transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
+        updateReading();
+    }
+
+    private void serve(long id, Request request, int bytes) {
+        switch (request) {
+            case Request.Call<?, ?> call -> perform(call);
+            case Request.Broadcast broadcast -> broadcast(id, broadcast);
+            case Request.Write write -> write(write);
+            case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Read _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
+                reads.add(request);
+                readQueue.add(this::continueRead);
+            }
+            case Request.Get get -> get(get);
+            case Request.Revert revert -> revert(id, revert, bytes);
+            case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Versions versions -> greet(id, versions);
+            case Request.Gate report -> rollouts.report(report);
+            case Request.Watcher report -> rollouts.report(report);
+            case Request.Faulty faulty -> {
+                // It may have been a part of the sequence.
+                lastInSequence = CompletableFuture.failedFuture(
+                        new NodeException(ErrorCode.INVALID, faulty.answer().text()));
+                enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
+            }
+        }
+    }
+
+    private <A, R> void perform(Request.Call<A, R> call) {
+        CompletableFuture<R> result = call.start(session, user);
+        largeQuery = call.isLarge() ? result : largeQuery;
+        answer(call.id(), result, value -> new Reply.Result<>(call, value));
+    }
+
+    private void greet(long id, Request.Versions request) {
+        user = request.user().isEmpty() ? user : request.user();
+        identity = request.identity().equals(ClientIdentity.UNNAMED) ? identity : request.identity();
+        Session named = session.named(identity.name().isEmpty() ? user : identity.name());
+        reader = identity.isInspecting() ? named.inspecting() : named;
+        log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
+        answer(id, session.versions(), result -> new Reply.Versions(id, result));
+    }
+
+    private void broadcast(long id, Request.Broadcast request) {
+        EncodedBroadcast records = request.encoded(request.stopsAfterFailure() ? lastInSequence : null);
+        Wait wait = request.waitFor();
+        OrderedReply reply = enqueue(records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES);
+        CompletableFuture<Acknowledgement> stored = session.broadcast(records, wait);
+        lastInSequence = request.stopsAfterFailure() ? stored : lastInSequence;
+        await(
+                stored,
+                result -> reply.complete(new Reply.Accepted(id, result, wait)),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void write(Request.Write request) {
+        long id = request.id();
+        OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
+        WriteNote note = new WriteNote(user, request.message(), request.isRestore());
+        await(
+                session.write(request.changes(), request.attributes(), note, request.waitFor()),
+                result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private WriteNote note(String message) {
+        return new WriteNote(user, message);
+    }
+
+    private void revert(long id, Request.Revert request, int bytes) {
+        Wait wait = request.waitFor();
+        if (request.isDryRun()) {
+            answerLarge(
+                    id,
+                    withProgress(id, steps -> session.history().plan(request.revert(), request.skipsUnknown(), steps)),
+                    result -> new Reply.Reverted(id, result, wait));
+            return;
+        }
+        OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
+        WriteNote note = note(request.message());
+        await(
+                withProgress(
+                        id,
+                        steps -> session.history().revert(request.revert(), request.skipsUnknown(), note, wait, steps)),
+                result -> reply.complete(new Reply.Reverted(id, result, wait)),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    /// The answer takes the same queue as the reports, so it follows them. A client that does not read gets none.
+    private <T> CompletableFuture<T> withProgress(
+            long id, Function<Consumer<RevertProgress>, CompletableFuture<T>> request) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> result = request.apply(step -> post(() -> {
+            if (!answer.isDone() && channel.isWritable()) {
+                reply(new Reply.RevertProgress(id, step));
+            }
+        }));
+        result.handleAsync(
+                (value, failure) -> failure == null ? answer.complete(value) : answer.completeExceptionally(failure),
+                this::post);
+        answer.whenComplete((value, failure) -> result.cancel(false));
+        return answer;
+    }
+
+    private void purge(long id, Request.Purge request, OrderedReply reply) {
+        await(
+                session.history()
+                        .purge(request.key(), request.deleteBroadcasts(), note(request.message()), request.waitFor()),
+                result -> reply.complete(new Reply.Purged(id, result, request.waitFor())),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void changeService(long id, Request.Service request, OrderedReply reply) {
+        await(
+                services.apply(request.change()),
+                result -> reply.complete(new Reply.Service(id, Boolean.TRUE.equals(result))),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void get(Request.Get request) {
+        long id = request.id();
+        // This protocol reports that an invalid key does not exist.
+        Consumer<NodeException> fail = failure -> reply(
+                failure.code() == ErrorCode.INVALID && !session.isValidKey(request.key())
+                        ? new Reply.Value(id, Optional.empty())
+                        : failed(id, failure));
+        if (request.needsHistory()) {
+            await(
+                    session.history(request.key(), request.after()),
+                    writes -> reply(new Reply.History(id, writes)),
+                    fail);
+        } else {
+            Session keys = request.isStable() ? session.stable() : reader;
+            await(keys.getAttributed(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
+        }
+    }
+
+    /// The reply can be large, so the next request waits for it.
+    private <T> void answerLarge(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
+        largeQuery = result;
+        answer(id, result, toReply);
+    }
+
+    private <T> void answer(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
+        await(result, value -> reply(toReply.apply(value)), failure -> reply(failed(id, failure)));
+    }
+
+    private <T> void await(CompletableFuture<T> result, Consumer<T> succeeded, Consumer<NodeException> failed) {
+        unanswered.add(result);
+        BiConsumer<T, Throwable> handle = (value, failure) -> {
+            try {
+                if (!unanswered.remove(result)) {
+                    return;
+                }
+                if (failure == null) {
+                    succeeded.accept(value);
+                } else {
+                    failed.accept(NodeException.of(failure));
+                }
+                updateReading();
+            } catch (RuntimeException bug) {
+                channel.pipeline().fireExceptionCaught(bug);
+            }
+        };
+        result.whenComplete((value, failure) -> {
+            if (channel.eventLoop().inEventLoop()) {
+                handle.accept(value, failure);
+            } else {
+                post(() -> handle.accept(value, failure));
+            }
+        });
+    }
+
+    private Reply failed(long id, NodeException failure) {
+        if (failure.code() == ErrorCode.DENIED) {
+            transport.denied(channel, failure.getMessage());
+        }
+        return Reply.Failed.of(id, failure.code(), failure.getMessage(), failure.index());
+    }
+
+    private OrderedReply enqueue(long bytes) {
+        OrderedReply reply = new OrderedReply(bytes);
+        orderedReplies.add(reply);
+        addUnanswered(bytes);
+        return reply;
+    }
+
+    private void addUnanswered(long bytes) {
+        unansweredBytes += bytes;
+        totalUnansweredBytes.addAndGet(bytes);
+    }
+
+    private void sendOrderedReplies() {
+        while (!orderedReplies.isEmpty() && orderedReplies.peek().reply != null) {
+            OrderedReply next = orderedReplies.remove();
+            addUnanswered(-next.bytes);
+            reply(next.reply);
+        }
+    }
+
+    // --- reads and watches
+
+    /// Requests the next batch of the oldest read, unless the client does not read its replies.
+    private void continueRead() {
+        if (reads.isEmpty() || waitsForBatch || !channel.isWritable()) {
+            return;
+        }
+        waitsForBatch = true;
+        if (stream != null) {
+            requestBatch.run();
+        } else if (reads.peek() instanceof Request.Watch watch) {
+            openWatch(watch);
+        } else if (reads.peek() instanceof Request.Catalog list) {
+            await(
+                    services.next(list),
+                    batch -> sendBatch(new Reply.Catalog(list.id(), batch), batch.isLast()),
+                    failure -> failRead(list.id(), failure));
+        } else if (reads.peek() instanceof Request.Backup(long id)) {
+            backup = backup == null ? session.backup() : backup;
+            await(
+                    backup.next(),
+                    part -> sendBatch(new Reply.Backup(id, part), part.end().isPresent()),
+                    failure -> sendBatch(failed(id, failure), true));
+        } else if (reads.peek() instanceof Request.Read read) {
+            Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
+            open(
+                    read.id(),
+                    reading.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
+                    UnaryOperator.identity(),
+                    batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
+        }
+    }
+
+    /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
+    private void openWatch(Request.Watch watch) {
+        long id = watch.id();
+        Runnable open = () -> open(
+                id,
+                rollouts.watch(reader, watch),
+                rollouts::follow,
+                batches -> requestKeys(id, watch.follows(), batches));
+        if (session.isReady()) {
+            open.run();
+            return;
+        }
+        startHeartbeat(id);
+        await(
+                session.ready(),
+                ready -> {
+                    heartbeat.cancel(false);
+                    open.run();
+                },
+                failure -> {
+                    heartbeat.cancel(false);
+                    sendBatch(failed(id, failure), true);
+                });
+    }
+
+    private <T> void open(
+            long id, CompletableFuture<Batches<T>> opened, UnaryOperator<Batches<T>> wrap, Consumer<Batches<T>> next) {
+        opening = opened;
+        await(
+                opened,
+                batches -> {
+                    stream = batches;
+                    Batches<T> wrapped = wrap.apply(batches);
+                    requestBatch = () -> next.accept(wrapped);
+                    requestBatch.run();
+                },
+                failure -> failRead(id, failure));
+    }
+
+    private void failRead(long id, NodeException failure) {
+        if (failure.code() == ErrorCode.DENIED || failure.code() == ErrorCode.INVALID) {
+            rollouts.interrupted(failure.getMessage(), false);
+        }
+        sendBatch(failed(id, failure), true);
+    }
+
+    private void startHeartbeat(long id) {
+        Runnable sendHeartbeat = () -> {
+            connection.markActive();
+            reply(new Reply.Keys(id, new KeyBatch(List.of(), false)));
+        };
+        heartbeat = channel.eventLoop()
+                .scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void requestKeys(long id, boolean follows, Batches<KeyBatch> batches) {
+        startHeartbeat(id);
+        batches.next(batch -> {
+            // A complete list ends with a cursor. The client would take any other end for the last key. A watch
+            // has no end, and only a failure makes its client reconnect.
+            boolean isIncomplete = batch.events().isEmpty() && batch.isLast();
+            Reply reply = isIncomplete
+                    ? failed(
+                            id,
+                            follows
+                                    ? new NodeException(ErrorCode.STOPPED, "the node has ended the watch")
+                                    : new NodeException(ErrorCode.OVERLOADED, INCOMPLETE_LIST))
+                    : new Reply.Keys(id, batch);
+            byte[] frame = ClientCodec.encode(reply);
+            post(() -> {
+                heartbeat.cancel(false);
+                sendBatch(reply, frame, batch.isLast());
+            });
+        });
+    }
+
+    private void sendRecords(long id, RecordBatch batch) {
+        Reply reply = new Reply.Records(id, batch);
+        if (batch.records().size() <= MAX_RECORDS_ON_LOOP) {
+            sendBatch(reply, batch.isLast());
+            return;
+        }
+        CompletableFuture.supplyAsync(() -> ClientCodec.encode(reply), Thread::startVirtualThread)
+                .thenAcceptAsync(frame -> sendBatch(reply, frame, batch.isLast()), this::post)
+                .exceptionally(bug -> {
+                    channel.pipeline().fireExceptionCaught(bug);
+                    return null;
+                });
+    }
+
+    private void sendBatch(Reply batch, boolean isLast) {
+        sendBatch(batch, ClientCodec.encode(batch), isLast);
+    }
+
+    private void sendBatch(Reply batch, byte[] frame, boolean isLast) {
+        waitsForBatch = false;
+        if (isLast) {
+            endRead();
+        } else {
+            rollouts.batchSent();
+        }
+        connection.markActive();
+        reply(batch, frame);
+        readQueue.add(this::continueRead);
+    }
+
+    private void endRead() {
+        reads.poll(); // there is none if the connection was closed
+        stream = null;
+        opening = null;
+        rollouts.endRead();
+        services.endRead();
+        endBackup();
+        updateReading();
+    }
+
+    private void endBackup() {
+        if (backup != null) {
+            backup.close();
+            backup = null;
+        }
+    }
+
+    private void cancelReads() {
+        reads.clear();
+        rollouts.endRead();
+        services.endRead();
+        endBackup();
+        if (opening != null) {
+            // Another thread may have opened the stream just now.
+            unanswered.remove(opening);
+            opening.cancel(false);
+            opening.thenAccept(Batches::close);
+        }
+        if (heartbeat != null) {
+            heartbeat.cancel(false);
+        }
+    }
+
+    private void reply(Reply reply) {
+        reply(reply, ClientCodec.encode(reply));
+    }
+
+    private void reply(Reply reply, byte[] frame) {
+        if (channel.isActive() && !closing) {
+            transport.send(channel, reply, frame);
+            connection.bytesWritten(frame.length);
+        }
+    }
+
+    private void post(Runnable task) {
+        Loops.post(channel.eventLoop(), task);
+    }
+
+    // --- flow control
+
+    /// Stops or resumes reading from the connection.
+    private void updateReading() {
+        if (!canRead()) {
+            framing.pause();
+        } else if (framing.isPaused()) {
+            post(this::resume);
+        }
+    }
+
+    /// While the connection is closing, incoming data is read and ignored, see `Channels.closeWithMessage`.
+    private boolean canRead() {
+        long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
+        // A watcher sends its reports during its watch.
+        boolean isReading = reads.size() > (rollouts.expectsReports() ? 1 : 0);
+        boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
+        boolean waitsForNode =
+                unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+        return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
+    }
+
+    private void resume() {
+        if (canRead() && framing.isPaused()) {
+            framing.resume();
+            readCompleted();
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        readCompleted();
+    }
+
+    private void readCompleted() {
+        connection.setIncompleteFrame(framing.bufferedBytes(), framing.bufferCapacity());
+        connection.resetFrameCount(this::updateReading);
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (channel.isWritable()) {
+            connection.bytesSent();
+            if (!reads.isEmpty()) {
+                readQueue.add(this::continueRead);
+            }
+        }
+        post(this::updateReading);
+    }
+
+    // --- closing the connection
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        cancelReads();
+        List<CompletableFuture<?>> cancelled = List.copyOf(unanswered);
+        unanswered.clear();
+        orderedReplies.clear();
+        addUnanswered(-unansweredBytes);
+        cancelled.forEach(each -> each.cancel(false));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+        Throwable cause = Sockets.cause(thrown);
+        String remote = Sockets.text(channel.remoteAddress());
+        switch (cause) {
+            case MalformedException malformed -> {
+                // The position of the next request in the byte stream is unknown.
+                if (beginClosing()) {
+                    transport.closeInvalid(channel, malformed.getMessage());
+                }
+            }
+            case IOException broken -> {
+                log.debug("client {}: {}", remote, broken.getMessage());
+                context.close();
+            }
+            default -> {
+                log.error("internal error, closing the connection to client {}", remote, cause);
+                context.close();
+            }
+        }
+    }
+
+    /// Returns false if the connection is already closing.
+    private boolean beginClosing() {
+        if (closing) {
+            return false;
+        }
+        closing = true;
+        cancelReads();
+        post(this::resume);
+        return true;
+    }
+
+    /// The replies to broadcasts and writes have the order of the requests.
+    private final class OrderedReply {
+        private final long bytes;
+        private Reply reply;
+
+        private OrderedReply(long bytes) {
+            this.bytes = bytes;
+        }
+
+        private void complete(Reply result) {
+            reply = result;
+            sendOrderedReplies();
+        }
+    }
+}

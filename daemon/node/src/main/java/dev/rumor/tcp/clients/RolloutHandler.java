@@ -1,0 +1,103 @@
+package dev.rumor.tcp.clients;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.Session;
+import dev.rumor.api.WatcherGate;
+import dev.rumor.api.WatcherState;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.wire.clients.Request;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/// Connects the watch of one client with rollouts: it opens the gate, and passes on the reports of the watcher.
+/// It belongs to the event loop of the connection.
+@NullMarked
+final class RolloutHandler {
+
+    private final Session session;
+
+    /// The gate of the current watch.
+    private Optional<WatcherGate> gate = Optional.empty();
+
+    private Optional<WatcherState> state = Optional.empty();
+
+    /// Whether the client reports its state. Otherwise, the results of its gate are its state.
+    private boolean reportsState;
+
+    /// Whether the watcher has sent a cursor. A refused first start, as after a typing error, causes no finding.
+    private boolean resumes;
+
+    private boolean isAccepted;
+
+    RolloutHandler(Session session) {
+        this.session = session;
+    }
+
+    /// The gate opens first, so that the watcher receives no staged value without it.
+    CompletableFuture<Batches<KeyBatch>> watch(Session reader, Request.Watch watch) {
+        if (!watch.gate().isEmpty()) {
+            CompletableFuture<WatcherGate> opened = reader.openGate(watch.prefix(), watch.gate(), watch.sharesOutput());
+            if (opened.isCompletedExceptionally()) {
+                return CompletableFuture.failedFuture(opened.exceptionNow());
+            }
+            gate = Optional.of(opened.resultNow());
+            state = state.or(() -> session.openWatcherState(watch.prefix() + "* (" + watch.gate() + ")", false));
+        }
+        resumes = !watch.after().isEmpty();
+        Session reading = watch.acceptsSuffixes() ? reader.withCursorSuffixes() : reader;
+        return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
+    }
+
+    /// Lets the gate see the batches of its watch.
+    Batches<KeyBatch> follow(Batches<KeyBatch> batches) {
+        return gate.map(open -> open.follow(batches)).orElse(batches);
+    }
+
+    boolean expectsReports() {
+        return gate.isPresent() || reportsState;
+    }
+
+    void report(Request.Watcher report) {
+        reportsState = true;
+        state = state.or(() -> session.openWatcherState(report.name(), true));
+        state.ifPresent(open -> open.report(report.problem()));
+    }
+
+    /// A report can arrive after its watch has ended, and then has no effect.
+    void report(Request.Gate report) {
+        if (!reportsState) {
+            state.ifPresent(open -> open.report(report.failure()
+                    .map(reason -> "its last change has failed: " + reason)
+                    .orElse("")));
+        }
+        String cursor = report.cursor();
+        gate.ifPresent(open -> report.failure()
+                .ifPresentOrElse(reason -> open.failed(cursor, reason, report.output()), () -> open.succeeded(cursor)));
+    }
+
+    /// Call this for each batch of a read.
+    void batchSent() {
+        if (!isAccepted) {
+            isAccepted = true;
+            state.ifPresent(WatcherState::accepted);
+        }
+    }
+
+    /// See [WatcherState#interrupted].
+    void interrupted(String reason, boolean reconnects) {
+        if (isAccepted || resumes) {
+            state.ifPresent(open -> open.interrupted(reason, reconnects));
+        }
+    }
+
+    void endRead() {
+        isAccepted = false;
+        resumes = false;
+        state.ifPresent(WatcherState::close);
+        state = Optional.empty();
+        reportsState = false;
+        gate.ifPresent(WatcherGate::close);
+        gate = Optional.empty();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.rumor.wire.clients;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RevertReport;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.proto.client.v2.ClientReply;
+import java.util.List;
+import java.util.Optional;
+
+/// An answer to a client.
+public sealed interface Reply {
+
+    /// The id of the request.
+    long id();
+
+    /// A [ClientOperation] has succeeded.
+    record Result<A, R>(Request.Call<A, R> call, R value) implements Reply {
+
+        @Override
+        public long id() {
+            return call.id();
+        }
+
+        void encode(ClientReply.Builder reply) {
+            call.operation().encoder().encode(reply, call.arguments(), value);
+        }
+    }
+
+    /// The request has failed.
+    ///
+    /// @param text a message for users
+    /// @param record for a broadcast, the index of the record that caused the failure
+    /// @param error the cause; clients of release 0.2 know only `code`
+    record Failed(long id, Code code, String text, int record, ErrorCode error) implements Reply {
+
+        public Failed(long id, Code code, String text, int record) {
+            this(
+                    id,
+                    code,
+                    text,
+                    record,
+                    switch (code) {
+                        case INVALID -> ErrorCode.INVALID;
+                        case REFUSED -> ErrorCode.OUTCOME_UNKNOWN;
+                        case UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
+                        case UNKNOWN -> ErrorCode.NOT_KNOWN;
+                        case CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
+                    });
+        }
+
+        public static Failed of(long id, ErrorCode error, String text, int record) {
+            Code code = switch (error) {
+                case INVALID, TOO_LARGE, DENIED -> Code.INVALID;
+                case NOT_KNOWN -> Code.UNKNOWN;
+                case CONDITION_FAILED -> Code.CONDITION_FAILED;
+                case NEEDS_UPGRADE, QUOTA, NOT_READY, OVERLOADED, STOPPED, UNREACHABLE, OUTCOME_UNKNOWN -> Code.REFUSED;
+            };
+            return new Failed(id, code, text, record, error);
+        }
+
+        public enum Code {
+            /// The request is malformed, a value is out of range, or the client lacks a right.
+            INVALID,
+            /// The node cannot process the request now, because it has reached a limit or is stopping.
+            REFUSED,
+            /// The node does not know this type of request.
+            UNSUPPORTED,
+            /// The node does not know the record, or does not know which members have stored it.
+            UNKNOWN,
+            /// A key does not have the expected value.
+            CONDITION_FAILED
+        }
+    }
+
+    /// The node has stored the records.
+    ///
+    /// @param waitFor the wait of the broadcast request
+    record Accepted(long id, Acknowledgement acknowledgement, Wait waitFor) implements Reply {}
+
+    /// The next part of a backup.
+    record Backup(long id, BackupPart part) implements Reply {}
+
+    /// The node has written the keys.
+    ///
+    /// @param waitFor the wait of the request
+    record Written(long id, Acknowledgement acknowledgement, Wait waitFor) implements Reply {}
+
+    record Purged(long id, dev.rumor.client.Purged result, Wait waitFor) implements Reply {}
+
+    /// The current value of a key.
+    record Value(long id, Optional<AttributedValue> value) implements Reply {}
+
+    /// The latest writes of a key, the newest first.
+    record History(long id, List<KeyValue> writes) implements Reply {}
+
+    /// The result of a revert or of its dry run.
+    record Reverted(long id, RevertReport result, Wait waitFor) implements Reply {}
+
+    /// Precedes the result of a large revert.
+    record RevertProgress(long id, dev.rumor.client.RevertProgress step) implements Reply {}
+
+    /// A part of the answer to a watch.
+    record Keys(long id, KeyBatch batch) implements Reply {}
+
+    /// @param existed after a removal: whether the instance or the check existed
+    record Service(long id, boolean existed) implements Reply {}
+
+    /// A part of a list of instances or members.
+    record Catalog(long id, CatalogBatch batch) implements Reply {}
+
+    /// A part of the answer to a read.
+    record Records(long id, RecordBatch batch) implements Reply {}
+
+    record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
+}

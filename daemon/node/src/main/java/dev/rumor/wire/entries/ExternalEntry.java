@@ -1,0 +1,95 @@
+package dev.rumor.wire.entries;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.api.ExternalNode;
+import dev.rumor.api.ExternalNode.Check;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.proto.entries.v1.ExternalValue;
+import dev.rumor.proto.entries.v1.StatedCheck;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// An external node, one of its instances, or one of its checks. Each is a system entry of its own, so concurrent
+/// writes of different parts do not replace each other.
+///
+/// @param node an instance or a check repeats its name and address, because the entry of the node can be late or
+///     deleted concurrently
+@NullMarked
+public record ExternalEntry(
+        ExternalNode node,
+        @Nullable ServiceDefinition service,
+        @Nullable Check check) {
+
+    private static final List<CheckStatus> STATUSES =
+            List.of(CheckStatus.PASSING, CheckStatus.WARNING, CheckStatus.CRITICAL);
+
+    public ExternalEntry {
+        if (service != null || check != null) {
+            node = new ExternalNode(node.name(), "", node.address(), Map.of(), Map.of());
+        }
+    }
+
+    public byte[] encode() {
+        ExternalValue.Builder value = ExternalValue.newBuilder()
+                .setNode(node.name())
+                .setAddress(node.address())
+                .setId(node.id())
+                .putAllTaggedAddresses(node.taggedAddresses())
+                .putAllMeta(node.meta());
+        if (service != null) {
+            Registration instance = new Registration(service, false, Map.of(), List.of());
+            value.setService(ByteString.copyFrom(RegistrationCodec.encode(instance, plain -> plain)));
+        }
+        return (check == null ? value : value.setCheck(encode(check))).build().toByteArray();
+    }
+
+    private static StatedCheck.Builder encode(Check check) {
+        CheckState state = check.state();
+        return StatedCheck.newBuilder()
+                .setId(state.id())
+                .setName(state.name())
+                .setStatus(STATUSES.indexOf(state.status()) + 1)
+                .setNotes(state.notes())
+                .setOutput(state.output())
+                .setServiceId(state.serviceId())
+                .setDefinition(check.definition());
+    }
+
+    /// @throws IllegalArgumentException if the value is malformed or exceeds a limit
+    public static ExternalEntry decode(byte[] bytes) {
+        try {
+            ExternalValue value = ExternalValue.parseFrom(bytes);
+            return new ExternalEntry(
+                    new ExternalNode(
+                            value.getNode(),
+                            value.getId(),
+                            value.getAddress(),
+                            value.getTaggedAddressesMap(),
+                            value.getMetaMap()),
+                    RegistrationCodec.decode(value.getService().toByteArray(), _ -> Optional.empty())
+                            .service(),
+                    value.hasCheck() ? decode(value.getCheck()) : null);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the entry is not valid protobuf", e);
+        }
+    }
+
+    private static Check decode(StatedCheck check) {
+        int index = check.getStatus() - 1;
+        CheckState state = new CheckState(
+                check.getId(),
+                check.getName(),
+                Check.KIND,
+                index >= 0 && index < STATUSES.size() ? STATUSES.get(index) : CheckStatus.CRITICAL,
+                check.getNotes(),
+                check.getOutput(),
+                check.getServiceId());
+        return new Check(state, check.getDefinition());
+    }
+}

@@ -1,0 +1,118 @@
+package dev.rumor.wire.questions;
+
+import static dev.rumor.wire.frame.FieldChecks.checkNumber;
+import static dev.rumor.wire.frame.FieldChecks.checkRange;
+import static dev.rumor.wire.frame.FieldChecks.decodeAll;
+
+import dev.rumor.client.Finding;
+import dev.rumor.client.protocol.DoctorMapper;
+import dev.rumor.proto.peer.v2.DoctorAnswer;
+import dev.rumor.proto.peer.v2.DoctorQuery;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.frame.FieldChecks;
+import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts the question of `rumor doctor` to the members, and their answers. Invalid content has an empty result.
+@NullMarked
+public final class DoctorCodec {
+
+    public static final int MAX_OVERDUE = 64;
+
+    private static final int MAX_FINDINGS = 32;
+    private static final int MAX_CHARACTERS = 512;
+
+    private static final FieldLimits LIMITS = new FieldLimits(DoctorAnswer.getDescriptor())
+            .with(DoctorAnswer.getDescriptor(), DoctorAnswer.FINDINGS_FIELD_NUMBER, MAX_FINDINGS)
+            .with(DoctorQuery.getDescriptor(), DoctorQuery.OVERDUE_FIELD_NUMBER, MAX_OVERDUE);
+
+    /// Each member should have stored the records up to this number by now, but they are not committed.
+    public record Overdue(Origin origin, long upTo) {}
+
+    /// @param overdue the number of the last [Overdue] record in the member's own log, or 0
+    public record Findings(long wallMillis, long overdue, List<Finding> findings) {}
+
+    /// See `DoctorQuery` in questions.proto.
+    public record Asked(List<Overdue> overdue, boolean hidesDetails) {}
+
+    private DoctorCodec() {}
+
+    public static byte[] encodeQuestion(List<Overdue> overdue) {
+        DoctorQuery.Builder encoded = DoctorQuery.newBuilder().setHidesDetails(true);
+        for (Overdue each : overdue) {
+            encoded.addOverdueBuilder()
+                    .setOriginName(each.origin().name())
+                    .setOriginTag(each.origin().tag())
+                    .setUpTo(each.upTo());
+        }
+        return encoded.build().toByteArray();
+    }
+
+    public static byte[] encodeAnswer(Findings answer) {
+        DoctorAnswer.Builder encoded =
+                DoctorAnswer.newBuilder().setWallMs(answer.wallMillis()).setOverdue(answer.overdue());
+        answer.findings().stream()
+                .limit(MAX_FINDINGS)
+                .forEach(each -> encoded.addFindingsBuilder()
+                        .setSeverity(each.severity().label())
+                        .setKind(each.kind())
+                        .setMember(each.member())
+                        .setMessage(fit(each.message()))
+                        .setRemedy(fit(each.remedy())));
+        return encoded.build().toByteArray();
+    }
+
+    /// A path can contain any character.
+    private static String fit(String text) {
+        return MalformedException.printable(text, MAX_CHARACTERS - 1);
+    }
+
+    public static Optional<Asked> decodeQuestion(byte[] content) {
+        try {
+            DoctorQuery query = ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), DoctorQuery.parser(), LIMITS, DoctorQuery.getDescriptor());
+            List<Overdue> overdue = decodeAll(
+                    query.getOverdueList(),
+                    each -> new Overdue(
+                            new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo())));
+            return Optional.of(new Asked(overdue, query.getHidesDetails()));
+        } catch (MalformedException | IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    public static Optional<Findings> decodeAnswer(byte[] content) {
+        try {
+            DoctorAnswer answer = ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), DoctorAnswer.parser(), LIMITS, DoctorAnswer.getDescriptor());
+            return Optional.of(new Findings(
+                    checkRange("a time", answer.getWallMs(), 0, FieldChecks.MAX_MILLIS),
+                    checkNumber(answer.getOverdue()),
+                    decodeAll(answer.getFindingsList(), DoctorCodec::finding)));
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static Finding finding(DoctorAnswer.Finding finding) throws MalformedException {
+        return new Finding(
+                DoctorMapper.severity(finding.getSeverity()),
+                text(finding.getKind()),
+                text(finding.getMember()),
+                text(finding.getMessage()),
+                text(finding.getRemedy()));
+    }
+
+    private static String text(String text) throws MalformedException {
+        MalformedException.check(
+                text.length() <= MAX_CHARACTERS && MalformedException.isPrintable(text),
+                "a text of a finding has at most " + MAX_CHARACTERS + " printable characters",
+                text);
+        return text;
+    }
+}

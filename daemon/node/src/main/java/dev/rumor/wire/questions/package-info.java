@@ -1,0 +1,11 @@
+/// The content of the questions that a node asks other members, and of their answers. The protocol carries it as bytes.
+///
+/// | Class | Purpose |
+/// |---|---|
+/// | `DoctorCodec` | the state of a member, for `doctor` |
+/// | `UsageCodec` | the users of keys |
+/// | `ForgetCodec` | the order to forget a reader |
+/// | `TurnCodec` | the turn to deploy a prefix |
+///
+/// This package is internal and can change in any release.
+package dev.rumor.wire.questions;

@@ -1,0 +1,79 @@
+package dev.rumor.wire.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.RolloutRequest;
+import dev.rumor.wire.frame.MalformedException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ClientOperationsTest {
+
+    static List<FieldDescriptor> requests() {
+        return ClientRequest.getDescriptor().getOneofs().getFirst().getFields();
+    }
+
+    /// An empty request can be invalid, but the node must know it.
+    @ParameterizedTest
+    @MethodSource("requests")
+    void eachRequestOfTheProtocolHasAnOperationOrARecord(FieldDescriptor field) throws MalformedException {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setId(7);
+        request.setField(field, request.newBuilderForField(field).build());
+
+        Request decoded = decode(request);
+
+        assertThat(decoded.id()).isEqualTo(7);
+        if (decoded instanceof Request.Faulty faulty) {
+            assertThat(faulty.answer().code()).isEqualTo(Reply.Failed.Code.INVALID);
+        } else {
+            assertThat(FrameLabels.of(decoded)).isEqualTo(field.getName());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theActionSelectsTheOperationOfARollout(RolloutCall.Action action) throws MalformedException {
+        RolloutRequest content =
+                RolloutMapper.toProtobuf(RolloutCall.of(action, DeployPlan.of(List.of(KeyChange.delete("k")))));
+        ClientOperation<RolloutCall, ?> operation = switch (action) {
+            case LIST -> RolloutOperations.LIST;
+            case DEPLOY, DRY_RUN -> RolloutOperations.DEPLOY;
+            default -> RolloutOperations.CONTROL;
+        };
+        Request expected = new Request.Call<>(0, operation, RolloutMapper.fromProtobuf(content));
+
+        assertThat(decode(ClientRequest.newBuilder().setRollout(content))).isEqualTo(expected);
+        assertThat(decode(ClientRequest.newBuilder().setDeployment(content))).isEqualTo(expected);
+    }
+
+    @Test
+    void theLabelsOfTheMetricsStay() {
+        String requests = """
+            backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
+            members purge read receipts revert rollout schemas service set_schema status usage versions watch
+            watcher write
+            """;
+        String replies = """
+            accepted backup catalog deployed diagnosis doctor evicted failed forgotten history history_page keys
+            left members purged receipts records revert_progress reverted rollout rollouts schema_deleted
+            schema_set schemas service status usage value versions written
+            """;
+
+        assertThat(FrameLabels.ofRequests()).containsExactlyInAnyOrder(requests.split("\\s+"));
+        assertThat(FrameLabels.ofReplies()).containsExactlyInAnyOrder(replies.split("\\s+"));
+    }
+
+    private static Request decode(ClientRequest.Builder request) throws MalformedException {
+        return RequestRoundTrip.checkClientFrame(ByteBuffer.wrap(request.build().toByteArray()));
+    }
+}

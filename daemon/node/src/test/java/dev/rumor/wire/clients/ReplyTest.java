@@ -1,0 +1,392 @@
+package dev.rumor.wire.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.Session;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
+import dev.rumor.client.Author;
+import dev.rumor.client.BackupSummary;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DeployReport;
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.DoctorReport;
+import dev.rumor.client.Finding;
+import dev.rumor.client.Health;
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyUsage;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.Purged;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
+import dev.rumor.client.RevertReport;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.SchemaReport;
+import dev.rumor.client.SchemaRule;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.DeployMapper;
+import dev.rumor.client.protocol.DiagnosisMapper;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.protocol.UsageMapper;
+import dev.rumor.proto.client.v2.BroadcastReply;
+import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.ReadReply;
+import dev.rumor.wire.Golden;
+import dev.rumor.wire.SampleMessages;
+import dev.rumor.wire.frame.Framing;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReplyTest {
+    private static final String ORIGIN = SampleMessages.ORIGIN.toString();
+    private static final RecordId ID = new RecordId(ORIGIN, SampleMessages.FIRST);
+    private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
+    private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
+    private static final Receipts RECEIPTS = new Receipts(1, 2, List.of("db"));
+    private static final RolloutCall STATUS = RolloutCall.of(RolloutCall.Action.STATUS, "r1");
+    private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
+
+    @Test
+    void eachReplyHasTheRecordedBytes() throws IOException {
+        RecordBatch batch = new RecordBatch(
+                "rumor/0000000",
+                List.of(record("t", "text".getBytes(StandardCharsets.UTF_8))),
+                Optional.of(new RecordRange(ID, ID.number() + 3)),
+                true);
+        Member member = new Member("web-1", "active", "self", true, TIME, List.of("10.0.0.1:7400"), "0.1.0");
+        Status status = new Status(
+                "web-1",
+                "rumor",
+                ORIGIN,
+                48,
+                4800,
+                List.of(new Status.Log(ORIGIN, ID.number(), ID.number() + 48, ID.number() + 40)),
+                2,
+                1,
+                new Status.Limits(1 << 20, 256 << 20, 512 << 20),
+                "0.1.0",
+                true);
+        KeyValue value = new KeyValue("k", new byte[] {'v'}, ID, TIME, Optional.of(TIME), true);
+        KeyValue deleted = new KeyValue("k", null, ID, TIME, Optional.empty(), false);
+        List<KeyEvent> events = List.of(
+                new KeyEvent.Reset(),
+                new KeyEvent.Changed(value),
+                new KeyEvent.Conflict(deleted, value),
+                new KeyEvent.Live("rumor/0000000"));
+        List<Reply> replies = List.of(
+                new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
+                accepted(true, Wait.local()),
+                new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
+                result(15, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())),
+                result(16, RolloutOperations.LIST, List.of(RolloutReport.of(rollout()))),
+                new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
+                new Reply.History(11, List.of(value, deleted)),
+                result(40, KeyOperations.HISTORY, historyPage(value)),
+                new Reply.Reverted(41, reverted(), WAIT),
+                new Reply.RevertProgress(42, new RevertProgress(true, 3, 7)),
+                new Reply.Keys(12, new KeyBatch(events, true)),
+                result(6, ClusterOperations.RECEIPTS, RECEIPTS),
+                new Reply.Records(3, batch),
+                result(4, ClusterOperations.MEMBERS, overview(status, member)),
+                new Reply.Versions(11, new Versions("0.3.0", "0.2", List.of("n2"))),
+                result(5, ClusterOperations.STATUS, overview(status, member)),
+                result(7, ClusterOperations.LEAVE, "web-1"),
+                result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),
+                new Reply.Service(13, true),
+                new Reply.Catalog(14, catalog()),
+                result(17, ClusterOperations.DIAGNOSIS, diagnosis(member)),
+                result(
+                        70,
+                        ClusterOperations.DOCTOR,
+                        new DoctorReport(
+                                List.of(new Finding(Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
+                                3,
+                                2)),
+                new Reply.Backup(60, backupPart()),
+                new Reply.Purged(
+                        61,
+                        new Purged(
+                                new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), List.of(Purged.RECORD_LOG)),
+                        WAIT));
+        checkGolden(
+                Stream.concat(replies.stream(), repliesAboutDeployments(value)).toList());
+    }
+
+    private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
+        Acknowledgement written = new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS));
+        List<SchemaReport.Violation> violations = List.of(new SchemaReport.Violation("k", "no number"));
+        return Stream.of(
+                result(
+                        52,
+                        RolloutOperations.DEPLOY,
+                        new DeployReport(
+                                new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false),
+                                List.of())),
+                result(80, KeyOperations.USAGE, usage()),
+                result(84, KeyOperations.FORGET, List.of("db")),
+                result(81, KeyOperations.SCHEMAS, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
+                result(
+                        82,
+                        KeyOperations.SET_SCHEMA,
+                        new KeyOperations.SchemaChange<>(SchemaRule.ofJsonSchema("k", "{}"), "", WAIT),
+                        new SchemaReport(written, 3, 2, 1, violations)),
+                result(
+                        83,
+                        KeyOperations.DELETE_SCHEMA,
+                        new KeyOperations.SchemaChange<>("k", "", WAIT),
+                        Optional.of(written)));
+    }
+
+    private static RolloutReport report(Duration remaining) {
+        return new RolloutReport(
+                rollout(),
+                Map.of("a", RolloutReport.Coverage.TESTED, "b", RolloutReport.Coverage.UNTESTED),
+                2,
+                Map.of("web-1", RolloutReport.Role.USER),
+                List.of("web"),
+                Optional.of(new RolloutReport.Deployment(true, TIME, List.of(1))),
+                "an approval",
+                true,
+                remaining);
+    }
+
+    private static KeyUsage usage() {
+        KeyUsage.Command command = new KeyUsage.Command("nginx", KeyUsage.CommandState.FAILED, "code 1", "line", true);
+        KeyUsage.Client client = new KeyUsage.Client(
+                "web",
+                "k",
+                true,
+                KeyUsage.Kind.COMMAND,
+                TIME,
+                ID.toString(),
+                KeyUsage.Received.STAGED,
+                Optional.of(command));
+        return new KeyUsage(
+                "k", false, List.of(new KeyUsage.Host("db", KeyUsage.HostState.TOO_OLD, List.of(client), true)));
+    }
+
+    @Test
+    void reportsAndUsersKeepAllTheirFields() throws IOException {
+        RolloutReport report = report(Duration.ofSeconds(9));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, report));
+
+        assertThat(DeployMapper.report(reply.getRollout().getStatus(), List.of()))
+                .isEqualTo(report);
+        assertThat(UsageMapper.hosts(
+                        encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
+                .isEqualTo(usage().hosts());
+    }
+
+    @Test
+    void lessRemainingTimeIsNoChangeOfAReport() {
+        assertThat(report(Duration.ZERO).hasChangedSince(report(Duration.ofSeconds(9))))
+                .isFalse();
+        assertThat(report(Duration.ZERO).hasChangedSince(RolloutReport.of(rollout())))
+                .isTrue();
+    }
+
+    private static void checkGolden(List<Reply> replies) throws IOException {
+        assertThat(replies.stream().map(FrameLabels::of)).containsExactlyInAnyOrderElementsOf(FrameLabels.ofReplies());
+        Map<String, byte[]> frames = new LinkedHashMap<>();
+        replies.forEach(reply -> frames.put(FrameLabels.of(reply), ClientCodec.encode(reply)));
+        Golden.check("client-replies.txt", frames);
+    }
+
+    @Test
+    void aDiagnosisSurvivesTheClientProtocol() {
+        MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
+        assertThat(DiagnosisMapper.fromProtobuf(DiagnosisMapper.toProtobuf(diagnosis)))
+                .isEqualTo(diagnosis);
+    }
+
+    private static BackupPart backupPart() {
+        BackupSummary summary = new BackupSummary("n1", TIME, 1, 2, 3, 4, "ab", Optional.of(Duration.ZERO));
+        return new BackupPart(new byte[] {1, 2}, 5, Optional.of(summary));
+    }
+
+    private static MemberDiagnosis diagnosis(Member member) {
+        return new MemberDiagnosis(
+                member,
+                true,
+                2,
+                Duration.ofSeconds(3),
+                List.of(
+                        DiagnosisMapper.observer("n3", "lost", TIME.toEpochMilli(), 250),
+                        DiagnosisMapper.observer("n4", "broken", 0, 0)),
+                List.of(new MemberDiagnosis.Change(TIME, "unreachable")),
+                List.of(new MemberDiagnosis.BrokenLink("n3", "n4")),
+                List.of(member.name()));
+    }
+
+    private static HistoryPage historyPage(KeyValue value) {
+        Optional<Author> author = Optional.of(new Author("ops", true));
+        HistoryEntry entry = new HistoryEntry(value, KeyAttributes.NONE.withFlags(7), author, "why", true, false);
+        return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
+    }
+
+    private static RevertReport reverted() {
+        RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
+        Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
+        return new RevertReport(
+                new RevertPlan("plan", List.of(step), 3, 0, 2),
+                new RevertReport.Skipped(List.of(), 0, false),
+                Optional.of(written));
+    }
+
+    private static RolloutStatus rollout() {
+        return new RolloutStatus(
+                "r1",
+                RolloutStatus.State.FAILED,
+                "why",
+                "ops",
+                true,
+                "note",
+                "db",
+                TIME,
+                Optional.of(TIME.plusSeconds(1)),
+                List.of(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d")),
+                3,
+                RolloutStage.parseList("1,10%,tag:a=b,all"),
+                2,
+                Duration.ofMinutes(2),
+                4,
+                List.of(new RolloutStatus.Host("web-1", 1, RolloutStatus.HostState.FAILED, "check")),
+                true);
+    }
+
+    @Test
+    void aRolloutKeepsAllItsFields() throws IOException {
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())));
+
+        assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
+                .isEqualTo(rollout());
+    }
+
+    private static CatalogBatch catalog() {
+        List<CheckState> checks = List.of(new CheckState("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web"));
+        CatalogMember member =
+                new CatalogMember("web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME);
+        ServiceInstance instance =
+                new ServiceInstance(member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME);
+        return new CatalogBatch(List.of(instance), List.of(member), true, true);
+    }
+
+    @Test
+    void aFailureKeepsItsCode() throws IOException {
+        for (Reply.Failed.Code code : Reply.Failed.Code.values()) {
+            Failure failure =
+                    encodeAndParse(new Reply.Failed(1, code, "why", 2)).getFailure();
+            assertThat(failure.getCode().name()).isEqualTo("CODE_" + code);
+            assertThat(failure.getText()).isEqualTo("why");
+            assertThat(failure.getRecord()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aWaitThatTimedOutListsTheMembersThatLackTheRecords() throws IOException {
+        BroadcastReply reply = encodeAndParse(accepted(false, WAIT)).getBroadcast();
+        assertThat(reply.getReached()).isFalse();
+        assertThat(reply.getReceipts().getMissingList()).containsExactly("db");
+    }
+
+    @Test
+    void aSuccessfulWaitListsNoMembers() throws IOException {
+        BroadcastReply reply = encodeAndParse(accepted(true, WAIT)).getBroadcast();
+        assertThat(reply.getReached()).isTrue();
+        assertThat(reply.hasReceipts()).isFalse();
+    }
+
+    private static Reply accepted(boolean isReached, Wait waitFor) {
+        Optional<Receipts> receipts = isReached ? Optional.empty() : Optional.of(RECEIPTS);
+        return new Reply.Accepted(2, new Acknowledgement(ID, 2, isReached, receipts), waitFor);
+    }
+
+    @Test
+    void aReadReplyContainsLongTopicsAndTheEnd() throws IOException {
+        ReadReply reply = encodeAndParse(records(List.of(record("t".repeat(255), new byte[99]))))
+                .getRead();
+        assertThat(reply.getEnd()).isTrue();
+        assertThat(reply.getRecords(0).getTopic()).hasSize(255);
+    }
+
+    @Test
+    void aReplyThatIsTooLargeForAFrameBecomesAFailure() throws IOException {
+        ClientReply reply = encodeAndParse(records(Collections.nCopies(9, record("", new byte[1 << 20]))));
+        assertThat(reply.getId()).isEqualTo(9);
+        assertThat(reply.getFailure().getText()).isEqualTo("the response is too large: the limit is 9437184 bytes");
+    }
+
+    private static ReceivedRecord record(String topic, byte[] payload) {
+        return new ReceivedRecord(ID, topic, payload, TIME);
+    }
+
+    private static Reply records(List<ReceivedRecord> records) {
+        return new Reply.Records(9, new RecordBatch("", records, Optional.empty(), true));
+    }
+
+    private static ClientReply encodeAndParse(Reply reply) throws IOException {
+        byte[] frame = ClientCodec.encode(reply);
+        assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - Framing.LENGTH_BYTES);
+        return ClientReply.parseFrom(ByteBuffer.wrap(frame, Framing.LENGTH_BYTES, frame.length - Framing.LENGTH_BYTES));
+    }
+
+    /// For a reply that does not depend on the arguments.
+    private static <R> Reply result(long id, ClientOperation<?, R> operation, R value) {
+        return result(id, operation, null, value);
+    }
+
+    private static <A, R> Reply result(long id, ClientOperation<A, R> operation, A arguments, R value) {
+        return new Reply.Result<>(new Request.Call<>(id, operation, arguments), value);
+    }
+
+    private static Session.Overview overview(Status status, Member member) {
+        Health.Keys keys = new Health.Keys(1, 2, 3, 4, 5, 6, "db", "");
+        Health health = new Health(true, Optional.empty(), Map.of(), Map.of(), keys);
+        Versions versions = new Versions("0.3.0", "0.2", List.of());
+        return new Session.Overview(
+                status,
+                List.of(member),
+                versions,
+                health,
+                List.of(),
+                List.of("seed"),
+                true,
+                List.of(),
+                Duration.ZERO,
+                Map.of());
+    }
+}

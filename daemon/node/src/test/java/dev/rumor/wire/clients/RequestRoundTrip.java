@@ -1,0 +1,186 @@
+package dev.rumor.wire.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.SchemaRule;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.HistoryMapper;
+import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.protocol.SchemaMapper;
+import dev.rumor.client.protocol.ServiceMapper;
+import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CatalogRequest;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.EvictRequest;
+import dev.rumor.proto.client.v2.GetRequest;
+import dev.rumor.proto.client.v2.NewRecord;
+import dev.rumor.proto.client.v2.PurgeRequest;
+import dev.rumor.proto.client.v2.ReadRequest;
+import dev.rumor.proto.client.v2.VersionsRequest;
+import dev.rumor.proto.client.v2.WatchRequest;
+import dev.rumor.proto.peer.v2.Record;
+import dev.rumor.wire.frame.MalformedException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+
+/// Decodes the request of a client, encodes the result, and decodes it again. Both results must be equal.
+public final class RequestRoundTrip {
+
+    private RequestRoundTrip() {}
+
+    public static Request checkClientFrame(ByteBuffer frame) throws MalformedException {
+        Request request = ClientCodec.decodeRequest(frame);
+        if (request instanceof Request.Faulty faulty) {
+            assertThat(ClientCodec.encode(faulty.answer())).isNotEmpty();
+            return request;
+        }
+        Request decodedAgain =
+                ClientCodec.decodeRequest(ByteBuffer.wrap(toProtobuf(request).toByteArray()));
+        if (!isEqual(request, decodedAgain)) {
+            throw new AssertionError(request + " was decoded as " + decodedAgain);
+        }
+        return request;
+    }
+
+    private static ClientRequest toProtobuf(Request source) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setId(source.id());
+        switch (source) {
+            case Request.Call<?, ?> call -> setArguments(request, call.arguments());
+            case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
+            case Request.Read read -> request.setRead(read(read));
+            case Request.Versions versions -> request.setVersions(versions(versions));
+            case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
+            case Request.Catalog catalog ->
+                request.setCatalog(CatalogRequest.newBuilder()
+                        .setService(catalog.service())
+                        .setMembers(catalog.listsMembers())
+                        .setFollow(catalog.follows()));
+            case Request.Backup backup -> request.getBackupBuilder();
+            case Request.Revert revert ->
+                request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
+                        .setSkipUnknown(revert.skipsUnknown())
+                        .setDryRun(revert.isDryRun()));
+            case Request.Purge purge -> request.setPurge(purge(purge));
+            case Request.Write write ->
+                request.setWrite(
+                        ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
+                                .setMessage(write.message())
+                                .setRestore(write.isRestore()));
+            case Request.Get get -> request.setGet(get(get));
+            case Request.Watch watch -> request.setWatch(watch(watch));
+            case Request.Watcher watcher ->
+                request.getWatcherBuilder().setName(watcher.name()).setProblem(watcher.problem());
+            case Request.Gate gate ->
+                gate.failure()
+                        .ifPresent(request.getGateBuilder()
+                                .setCursor(gate.cursor())
+                                .setOutput(gate.output())::setFailure);
+            case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
+        }
+        return request.build();
+    }
+
+    private static void setArguments(ClientRequest.Builder request, Object arguments) {
+        switch (arguments) {
+            case com.google.protobuf.Message message ->
+                ClientRequest.getDescriptor().getOneofs().getFirst().getFields().stream()
+                        .filter(field -> field.getMessageType() == message.getDescriptorForType())
+                        .forEach(field -> request.setField(field, message));
+            case RecordId record ->
+                request.getReceiptsBuilder().setOrigin(record.origin()).setNumber(record.number());
+            case Duration within -> request.getLeaveBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
+            case ClusterOperations.Eviction evict -> request.setEvict(evict(evict));
+            case HistoryQuery query -> request.setHistory(HistoryMapper.toProtobuf(query));
+            case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
+                request.setSchema(SchemaMapper.change(message, wait).setSet(SchemaMapper.toProtobuf(rule)));
+            case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
+                request.setSchema(SchemaMapper.change(message, wait).setDelete(pattern));
+            case RolloutCall call -> request.setRollout(RolloutMapper.toProtobuf(call));
+            default -> throw new AssertionError("add a case for " + arguments.getClass());
+        }
+    }
+
+    private static EvictRequest.Builder evict(ClusterOperations.Eviction evict) {
+        return EvictRequest.newBuilder()
+                .setName(evict.name())
+                .setForce(evict.force())
+                .setApproval(ByteString.copyFrom(Base64.getDecoder().decode(evict.approval())))
+                .setPreview(evict.isPreview());
+    }
+
+    private static GetRequest.Builder get(Request.Get get) {
+        return GetRequest.newBuilder()
+                .setKey(get.key())
+                .setAfter(get.after())
+                .setStable(get.isStable())
+                .setHistory(get.needsHistory());
+    }
+
+    private static VersionsRequest.Builder versions(Request.Versions versions) {
+        return VersionsRequest.newBuilder()
+                .setClient(versions.client())
+                .setUser(versions.user())
+                .setName(versions.identity().name())
+                .setInspecting(versions.identity().isInspecting());
+    }
+
+    private static WatchRequest.Builder watch(Request.Watch watch) {
+        return WatchRequest.newBuilder()
+                .setPrefix(watch.prefix())
+                .setAfter(watch.after())
+                .setStable(watch.isStable())
+                .setGate(watch.gate())
+                .setShareOutput(watch.sharesOutput())
+                .setCursorSuffixes(watch.acceptsSuffixes())
+                .setFollow(watch.follows());
+    }
+
+    private static ReadRequest.Builder read(Request.Read read) {
+        ReadRequest.Builder encoded = ReadRequest.newBuilder()
+                .setLimit(read.limit())
+                .setAfter(read.from())
+                .setCursorSuffixes(read.acceptsSuffixes())
+                .setFollow(read.follows());
+        read.topic().ifPresent(encoded::setTopic);
+        return encoded;
+    }
+
+    private static BroadcastRequest.Builder broadcast(Request.Broadcast broadcast) {
+        BroadcastRequest.Builder request = ProtobufMapper.toProtobuf(broadcast.waitFor());
+        for (byte[] each : broadcast.draft().records()) {
+            try {
+                Record record = Record.parseFrom(each);
+                request.addRecords(
+                        NewRecord.newBuilder().setTopic(record.getTopic()).setPayload(record.getPayload()));
+            } catch (InvalidProtocolBufferException invalid) {
+                throw new AssertionError("the draft has an invalid record", invalid);
+            }
+        }
+        return request;
+    }
+
+    private static boolean isEqual(Request one, Request other) {
+        if (one instanceof Request.Broadcast a && other instanceof Request.Broadcast b) {
+            byte[][] first = a.draft().records().toArray(byte[][]::new);
+            return a.id() == b.id()
+                    && a.largestIndex() == b.largestIndex()
+                    && a.waitFor().equals(b.waitFor())
+                    && a.largestPayloadBytes() == b.largestPayloadBytes()
+                    && Arrays.deepEquals(first, b.draft().records().toArray(byte[][]::new));
+        }
+        return one.equals(other);
+    }
+
+    private static PurgeRequest.Builder purge(Request.Purge purge) {
+        return HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor())
+                .setDeleteBroadcasts(purge.deleteBroadcasts());
+    }
+}
