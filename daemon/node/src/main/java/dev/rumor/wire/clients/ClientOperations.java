@@ -22,6 +22,8 @@ final class ClientOperations {
             + " revert purge rollout gate versions service catalog deployment usage forget schema diagnosis doctor"
             + " watcher backup";
 
+    private static final String UNKNOWN = "unknown request: this node supports " + supported();
+
     private ClientOperations() {}
 
     static FieldLimits addLimits(FieldLimits limits) {
@@ -35,8 +37,7 @@ final class ClientOperations {
                 return each.decode(request);
             }
         }
-        String text = "unknown request: this node supports " + supported();
-        return new Request.Faulty(new Reply.Failed(request.getId(), Reply.Failed.Code.UNSUPPORTED, text, 0));
+        return new Request.Faulty(new Reply.Failed(request.getId(), Reply.Failed.Code.UNSUPPORTED, UNKNOWN, 0));
     }
 
     private static String supported() {
