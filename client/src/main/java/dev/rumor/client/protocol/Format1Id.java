@@ -1,6 +1,5 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.client.RecordId;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Format1Id(String node, long epoch, long sequence) {
     private static final int TAG_BITS = 31;
-    private static final int TAG_DIGITS = 6;
+    public static final int TAG_DIGITS = 6;
     private static final int SEQUENCE_BITS = 40;
 
     /// The year 2248. The numbers of migrated records are below 2^52, and those of all later records are higher.
@@ -62,15 +61,6 @@ public record Format1Id(String node, long epoch, long sequence) {
         return isMigrated(number) && epoch > 0
                 ? Optional.of(new Format1Id(node, epoch, sequence(number)))
                 : Optional.empty();
-    }
-
-    /// For errors: the id, followed by the id of 0.1 that a user may have entered instead.
-    public static String describe(RecordId id) {
-        String tag = id.origin().substring(id.origin().indexOf('~') + 1);
-        boolean isOld = id.number() > MAX_SEQUENCE && tag.matches("[0-9a-z]{" + TAG_DIGITS + "}");
-        Optional<Format1Id> old =
-                isOld ? of(id.node(), (int) Long.parseLong(tag, Character.MAX_RADIX), id.number()) : Optional.empty();
-        return id + old.map(each -> " (" + each + " from Rumor 0.1)").orElse("");
     }
 
     /// Whether this number is in the range of migrated records.

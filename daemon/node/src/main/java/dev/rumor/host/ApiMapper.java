@@ -9,6 +9,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
@@ -44,6 +45,16 @@ public final class ApiMapper {
         } catch (MalformedException invalid) {
             throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }
+    }
+
+    /// For errors: the id, followed by the id of 0.1 that a user may have entered instead.
+    public static String describe(RecordId id) {
+        String tag = id.origin().substring(id.origin().indexOf('~') + 1);
+        boolean isOld = id.number() > Format1Id.MAX_SEQUENCE && tag.matches("[0-9a-z]{" + Format1Id.TAG_DIGITS + "}");
+        Optional<Format1Id> old = isOld
+                ? Format1Id.of(id.node(), (int) Long.parseLong(tag, Character.MAX_RADIX), id.number())
+                : Optional.empty();
+        return id + old.map(each -> " (" + each + " from Rumor 0.1)").orElse("");
     }
 
     public static ReceivedRecord record(StoredRecord record) {

@@ -11,7 +11,6 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
@@ -98,6 +97,6 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     private static NodeException notKnown(String text, RecordId id) {
-        return new NodeException(ErrorCode.NOT_KNOWN, text + Format1Id.describe(id));
+        return new NodeException(ErrorCode.NOT_KNOWN, text + ApiMapper.describe(id));
     }
 }
