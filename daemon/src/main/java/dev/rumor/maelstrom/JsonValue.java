@@ -1,7 +1,7 @@
 package dev.rumor.maelstrom;
 
 import dev.rumor.client.text.JsonStreams;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.frame.MalformedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -105,11 +105,6 @@ class MaelstromProcessTest extends HostContract {
         @Override
         public int activeMembers() {
             return node.activeMembers();
-        }
-
-        @Override
-        public List<String> laggingMembers() {
-            return node.laggingMembers();
         }
 
         @Override

@@ -9,17 +9,17 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.HealthMapper;
-import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.OriginCodec;
-import dev.rumor.wire.StoredRecord;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.OriginCodec;
+import dev.rumor.wire.records.StoredRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +45,16 @@ public final class ApiMapper {
         } catch (MalformedException invalid) {
             throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }
+    }
+
+    /// For errors: the id, followed by the id of 0.1 that a user may have entered instead.
+    public static String describe(RecordId id) {
+        String tag = id.origin().substring(id.origin().indexOf('~') + 1);
+        boolean isOld = id.number() > Format1Id.MAX_SEQUENCE && tag.matches("[0-9a-z]{" + Format1Id.TAG_DIGITS + "}");
+        Optional<Format1Id> old = isOld
+                ? Format1Id.of(id.node(), (int) Long.parseLong(tag, Character.MAX_RADIX), id.number())
+                : Optional.empty();
+        return id + old.map(each -> " (" + each + " from Rumor 0.1)").orElse("");
     }
 
     public static ReceivedRecord record(StoredRecord record) {
@@ -125,7 +135,7 @@ public final class ApiMapper {
                 settings.isEphemeral());
     }
 
-    public static Health health(Status status, KeyValues keys, String name) {
+    static Health health(Status status, KeyHealth keys, String name) {
         Map<String, Duration> absentFor = new TreeMap<>();
         for (Status.MemberStatus each : status.members()) {
             if (each.reachability() == Status.Reachability.ABSENT) {

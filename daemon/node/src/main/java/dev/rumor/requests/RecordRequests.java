@@ -11,14 +11,13 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.StoredRecord;
+import dev.rumor.wire.records.StoredRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -98,6 +97,6 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     private static NodeException notKnown(String text, RecordId id) {
-        return new NodeException(ErrorCode.NOT_KNOWN, text + Format1Id.describe(id));
+        return new NodeException(ErrorCode.NOT_KNOWN, text + ApiMapper.describe(id));
     }
 }

@@ -3,7 +3,6 @@ package dev.rumor.tcp;
 import dev.rumor.api.FileProblem;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
 import dev.rumor.doctor.Doctor;
@@ -13,16 +12,15 @@ import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.LoopQueryHost;
-import dev.rumor.host.MemberDiagnoses;
-import dev.rumor.host.MemberFaults;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
-import dev.rumor.host.OwnLineage;
+import dev.rumor.host.NodeView;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.keys.OwnLineage;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
@@ -45,9 +43,22 @@ import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DiskTask;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.Backpressure;
-import dev.rumor.wire.HandshakeFields;
-import dev.rumor.wire.RunCodec;
+import dev.rumor.tcp.channel.Channels;
+import dev.rumor.tcp.channel.ConnectionLimits;
+import dev.rumor.tcp.channel.EventLoops;
+import dev.rumor.tcp.channel.Handover;
+import dev.rumor.tcp.channel.PendingConnections;
+import dev.rumor.tcp.clients.ClientConnections;
+import dev.rumor.tcp.peers.CrossZoneBytes;
+import dev.rumor.tcp.peers.NodeSignatures;
+import dev.rumor.tcp.peers.PeerConnection;
+import dev.rumor.tcp.peers.PeerConnections;
+import dev.rumor.tcp.peers.PeerDialer;
+import dev.rumor.tcp.peers.PeerHost;
+import dev.rumor.tcp.peers.PeerManager;
+import dev.rumor.wire.frame.Backpressure;
+import dev.rumor.wire.peers.HandshakeFields;
+import dev.rumor.wire.records.RunCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
@@ -111,7 +122,7 @@ public final class TcpHost implements NodeLoop {
     /// connections.
     static final long MAX_BACKLOG_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 32L << 20);
 
-    static final String STOPPED = "the node has stopped";
+    private static final String STOPPED = ClientConnections.STOPPED;
     private static final int STOP_TIMEOUT_SECONDS = 2;
 
     /// The node runs its own checks at multiples of five seconds after this time.
@@ -141,6 +152,7 @@ public final class TcpHost implements NodeLoop {
     private OwnLineage lineage;
     private LocalRollouts rollouts;
     private KeyValues keys;
+    private NodeView view;
     private NodeRequests api;
     private MemberQueries queries;
     private Doctor doctor;
@@ -152,11 +164,6 @@ public final class TcpHost implements NodeLoop {
 
     private boolean versionsMayHaveChanged = true;
     private boolean areClientsPaused;
-
-    /// The version of the member list in which [#presentMembers] were counted.
-    private long countedVersion = -1;
-
-    private int presentMembers;
 
     /// Belongs to the event loop of the clients.
     private boolean isWakeScheduled;
@@ -212,8 +219,11 @@ public final class TcpHost implements NodeLoop {
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
-        this.peers = new PeerManager(this, options, channels, accepted, peerConnections);
-        this.clients = new ClientConnections(this, options, accepted);
+        var ofPeers =
+                new PeerManager.Options(options.name(), options.cluster(), options.seeds(), options.security(), log);
+        this.peers = new PeerManager(new ForPeers(), ofPeers, channels, accepted, peerConnections);
+        var ofClients = new ClientConnections.Options(options.maxClients(), options.observer(), log);
+        this.clients = new ClientConnections(this::api, this::post, ofClients, accepted);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
@@ -244,6 +254,7 @@ public final class TcpHost implements NodeLoop {
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
                     options.keys(), started, host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+            host.view = new NodeView(host.node, host.store, host.keys, () -> !host.peerConnections.isEmpty());
             host.lineage = new OwnLineage(options.keys().history().directory(), mergedRestore, host.keys, host.log);
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
             host.api = new NodeRequests(
@@ -294,7 +305,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     private Doctor newDoctor(Optional<Path> dataDir) {
-        Doctor.Host parts = new Doctor.Host(options.name(), () -> stateNow().with(node.connectivity()), queries, loop);
+        Doctor.Host parts = new Doctor.Host(options.name(), view::stateWithConnectivity, queries, loop);
         return new Doctor(parts, keys, security(), dataDir, log);
     }
 
@@ -378,7 +389,7 @@ public final class TcpHost implements NodeLoop {
             handle(lastDiskChange);
         }
         identity.loaded().ifPresent(this::handle);
-        knownMembers().ifPresent(lineage::start);
+        node.knownMembers().ifPresent(lineage::start);
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
@@ -456,7 +467,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     public CompletableFuture<NodeState> state() {
-        return onLoop(() -> stateNow().with(node.connectivity()));
+        return onLoop(view::stateWithConnectivity);
     }
 
     /// Like [#state], for the one periodic check whose samples show the doctor how old the records are.
@@ -471,7 +482,9 @@ public final class TcpHost implements NodeLoop {
     @Override
     public CompletableFuture<Versions> versions() {
         Versions known = versions;
-        return known != null ? CompletableFuture.completedFuture(known) : onLoop(() -> ApiMapper.versions(stateNow()));
+        return known != null
+                ? CompletableFuture.completedFuture(known)
+                : onLoop(() -> ApiMapper.versions(view.state()));
     }
 
     /// Sends the last messages and closes everything. This takes at most ten seconds, however slow peers and
@@ -544,7 +557,7 @@ public final class TcpHost implements NodeLoop {
             }
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
-                versions = ApiMapper.versions(stateNow());
+                versions = ApiMapper.versions(view.state());
             }
         } catch (RuntimeException | Error bug) {
             log.error("internal error, stopping the node; event: {}", event, bug);
@@ -803,59 +816,18 @@ public final class TcpHost implements NodeLoop {
 
     // --- state, on the event loop
 
-    Optional<KnownMembers> knownMembers() {
-        return node.knownMembers();
-    }
-
-    OwnLineage lineage() {
-        return lineage;
-    }
-
     private HandshakeFields handshakeFields(PeerConnection connection) {
         return peers.handshakeFields(connection);
     }
 
-    boolean isClusterOverloaded() {
-        return node.isOverloaded();
-    }
-
-    /// See [PeerDialer.Network#presentMembers].
-    int presentMembers() {
-        if (countedVersion != node.membersVersion()) {
-            countedVersion = node.membersVersion();
-            presentMembers = (int) node.status().members().stream()
-                    .filter(each -> each.reachability() != Status.Reachability.ABSENT)
-                    .count();
-        }
-        return keys.whyNotReady().isPresent() ? 0 : presentMembers;
-    }
-
     @Override
-    public boolean hasPeers() {
-        return !peerConnections.isEmpty();
-    }
-
-    @Override
-    public NodeState stateNow() {
-        Status status = node.status();
-        return new NodeState(
-                node.settings(),
-                status,
-                store.recordCount(),
-                node.laggingMembers(),
-                Optional.of(ApiMapper.health(status, keys, options.name())),
-                Optional.empty(),
-                MemberFaults.of(status, node.details(), keys));
+    public NodeView view() {
+        return view;
     }
 
     @Override
     public Doctor doctor() {
         return doctor;
-    }
-
-    @Override
-    public MemberDiagnosis diagnoseNow(String member) {
-        return MemberDiagnoses.of(node, member);
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.
@@ -871,7 +843,7 @@ public final class TcpHost implements NodeLoop {
                 new QueueLevel("peer_buffers", Unit.BYTES, ofPeers.bufferedBytes(), maxBuffered),
                 new QueueLevel("clients", Unit.ENTRIES, ofClients.clients(), options.maxClients()),
                 new QueueLevel("client_buffers", Unit.BYTES, ofClients.bufferedBytes(), maxBuffered),
-                new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientHandler.MAX_UNANSWERED_BYTES),
+                new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientConnections.MAX_UNANSWERED_BYTES),
                 new QueueLevel("send_buffer", Unit.BYTES, unsent, Channels.WRITE_BUFFER_LIMITS.high()),
                 new QueueLevel(
                         "startup_broadcasts", Unit.BYTES, requests.queuedBytes(), RequestHandler.MAX_QUEUED_BYTES),
@@ -931,7 +903,7 @@ public final class TcpHost implements NodeLoop {
 
     /// Completes [#ended] if all connections are closed and the node has received all their events. The event
     /// for the last peer can arrive after its connection is closed.
-    void finishStopIfDisconnected() {
+    private void finishStopIfDisconnected() {
         if (connectionsClosed && peerConnections.isEmpty() && !closed) {
             closed = true;
             alarm.cancel();
@@ -952,6 +924,60 @@ public final class TcpHost implements NodeLoop {
                     ended.completeExceptionally(failure);
                 }
             });
+        }
+    }
+
+    private final class ForPeers implements PeerHost {
+
+        /// The version of the member list in which [#presentMembers] were counted.
+        private long countedVersion = -1;
+
+        private int presentMembers;
+
+        @Override
+        public void handle(Event event) {
+            TcpHost.this.handle(event);
+        }
+
+        @Override
+        public void post(Runnable task) {
+            TcpHost.this.post(task);
+        }
+
+        @Override
+        public List<String> advertised() {
+            return TcpHost.this.advertised();
+        }
+
+        @Override
+        public void disconnected() {
+            finishStopIfDisconnected();
+        }
+
+        @Override
+        public Optional<KnownMembers> knownMembers() {
+            return node.knownMembers();
+        }
+
+        @Override
+        public OwnLineage lineage() {
+            return lineage;
+        }
+
+        @Override
+        public boolean isClusterOverloaded() {
+            return node.isOverloaded();
+        }
+
+        @Override
+        public int presentMembers() {
+            if (countedVersion != node.membersVersion()) {
+                countedVersion = node.membersVersion();
+                presentMembers = (int) node.status().members().stream()
+                        .filter(each -> each.reachability() != Status.Reachability.ABSENT)
+                        .count();
+            }
+            return keys.whyNotReady().isPresent() ? 0 : presentMembers;
         }
     }
 }

@@ -8,7 +8,7 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.services.catalog.ServiceBuilder.Instance;
 import dev.rumor.services.catalog.ServiceBuilder.Place;
 import dev.rumor.services.registry.RegistrationStore;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

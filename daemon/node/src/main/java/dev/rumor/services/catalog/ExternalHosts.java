@@ -2,7 +2,7 @@ package dev.rumor.services.catalog;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.services.catalog.ServiceBuilder.Instance;
-import dev.rumor.wire.ExternalEntry;
+import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

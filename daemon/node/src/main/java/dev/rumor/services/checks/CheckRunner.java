@@ -9,7 +9,7 @@ import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.Registrations;
 import dev.rumor.services.registry.TargetPolicy;
 import dev.rumor.services.registry.Timers;
-import dev.rumor.wire.Registration.Check;
+import dev.rumor.wire.entries.Registration.Check;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

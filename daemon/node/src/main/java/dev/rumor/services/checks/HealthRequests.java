@@ -17,7 +17,7 @@ import dev.rumor.services.registry.RegistrationStore;
 import dev.rumor.services.registry.Registrations;
 import dev.rumor.services.registry.TargetPolicy;
 import dev.rumor.services.registry.Timers;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -6,7 +6,7 @@ import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.HealthNotice.Item;
 import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.Timers;
-import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.entries.CheckEvidence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.rumor.protocol.health.HealthNotice.State;
 import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.RegistrationEditor;
 import dev.rumor.services.registry.Registrations;
-import dev.rumor.wire.Registration;
+import dev.rumor.wire.entries.Registration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
