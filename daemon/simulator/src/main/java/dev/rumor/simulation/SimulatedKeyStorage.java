@@ -61,7 +61,7 @@ final class SimulatedKeyStorage {
         LongUnaryOperator memory = options.limits()::maxOwnMemory;
         StoredKeys.Saved saved = host.runsRelease02()
                 ? keys.load(memory)
-                : ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()));
+                : ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()), options.mustJoin());
         store.refuseCommitsWhile(() -> process.store().isFull() || host.refusesCommits());
         Commit.Notes none = new Commit.Notes(ClusterNotes.NONE.encode(), new byte[0], false);
         return host.runsRelease02() ? new StoredKeys.Saved(saved.map(), none) : saved;

@@ -41,6 +41,7 @@ public final class KeyStorage {
 
     private final RowStore rows;
     private final StoredKeys keys;
+    private final boolean joins;
     private final Store log;
     private final Logger logger;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -63,6 +64,7 @@ public final class KeyStorage {
         this.rows = directory.<RowStore>map(SqliteRowStore::new).orElseGet(MemoryRowStore::new);
         this.keys = new StoredKeys(
                 rows, directory.isPresent(), history, new RateLimitedLog(logger::warn, System::nanoTime)::log);
+        this.joins = joins;
         this.log = log;
         this.logger = logger;
         if (directory.isEmpty()) {
@@ -74,7 +76,7 @@ public final class KeyStorage {
     /// Reads the disk, so do not call it on the event loop.
     public StoredKeys.Saved load(LongUnaryOperator maxMemory, Event.Started started) throws IOException {
         try {
-            return ClusterNotes.load(keys, maxMemory, started);
+            return ClusterNotes.load(keys, maxMemory, started, joins);
         } catch (StoreException e) {
             rows.close();
             throw new IOException("the keys cannot be loaded: " + e.getMessage(), e);

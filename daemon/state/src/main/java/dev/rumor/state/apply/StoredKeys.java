@@ -83,8 +83,13 @@ public final class StoredKeys {
 
     /// Commits only the notes.
     public void commit(Commit.Notes notes) {
-        write(store, notes);
-        store.commit();
+        try {
+            write(store, notes);
+            store.commit();
+        } catch (StoreException failed) {
+            store.rollback();
+            throw failed;
+        }
     }
 
     public static Commit.Notes notes(RowStore store) {

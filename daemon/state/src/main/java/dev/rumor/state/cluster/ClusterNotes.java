@@ -10,6 +10,7 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.store.StoreException;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -74,25 +75,21 @@ public record ClusterNotes(
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
     /// decision before the node starts, because an unsynchronised node can become active before its next commit.
-    public static StoredKeys.Saved load(StoredKeys keys, LongUnaryOperator maxMemory, Event.Started started) {
+    public static StoredKeys.Saved load(
+            StoredKeys keys, LongUnaryOperator maxMemory, Event.Started started, boolean mustJoin) {
         StoredKeys.Saved saved = keys.load(maxMemory);
         ClusterNotes notes = decodeOrNew(saved.notes().cluster());
         if (notes.synchronised() != Synchronised.UNKNOWN) {
-            return saved;
+            return saved.map().isComplete() ? noteFounder(keys, saved, notes, started, mustJoin) : saved;
         }
         boolean isActive = started.entries().stream()
                 .anyMatch(each -> each instanceof Member member
                         && member.isActive()
                         && member.origin().equals(started.origin().orElse(null)));
-        boolean knowsOthers = started.entries().stream()
-                        .map(each -> each.origin().name())
-                        .distinct()
-                        .count()
-                > 1;
         SortedSet<Origin> origins = new TreeSet<>(notes.origins());
         started.origin().ifPresent(origins::add); // the node can rejoin before its next commit too
         byte[] decided = new ClusterNotes(
-                        isActive && knowsOthers ? Synchronised.YES : Synchronised.NO,
+                        !mustJoin || isActive && knowsOthers(started) ? Synchronised.YES : Synchronised.NO,
                         notes.contactMillis(),
                         notes.clockCorrectionMillis(),
                         notes.reachedMillis(),
@@ -101,6 +98,37 @@ public record ClusterNotes(
                         notes.unread(),
                         notes.leadEndMillis())
                 .encode();
+        return commit(keys, saved, decided);
+    }
+
+    /// A founder is synchronised, until it gets seeds without having met a member. The log can store the first member
+    /// long before the next commit, so the store needs both changes before the node starts.
+    private static StoredKeys.Saved noteFounder(
+            StoredKeys keys, StoredKeys.Saved saved, ClusterNotes notes, Event.Started started, boolean mustJoin) {
+        boolean isOutdated = mustJoin
+                ? notes.synchronised() == Synchronised.YES && !knowsOthers(started)
+                : notes.synchronised() == Synchronised.NO;
+        if (!isOutdated) {
+            return saved;
+        }
+        try {
+            return commit(
+                    keys,
+                    saved,
+                    notes.with(mustJoin ? Synchronised.NO : Synchronised.YES).encode());
+        } catch (StoreException _) {
+            return saved; // a full disk must not prevent the start; Contact saves the note later
+        }
+    }
+
+    static boolean knowsOthers(Event.Started started) {
+        return started.origin()
+                .filter(own -> started.entries().stream()
+                        .anyMatch(each -> !each.origin().name().equals(own.name())))
+                .isPresent();
+    }
+
+    private static StoredKeys.Saved commit(StoredKeys keys, StoredKeys.Saved saved, byte[] decided) {
         keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
         return new StoredKeys.Saved(
                 saved.map(),

@@ -185,11 +185,7 @@ public final class Contact {
     /// A directory that has never known another member was a cluster of its own, and has got its seeds later.
     private void start(Event.Started started) {
         Synchronised before = saved.synchronised();
-        boolean knowsOthers = started.origin()
-                .filter(own -> started.entries().stream()
-                        .anyMatch(each -> !each.origin().name().equals(own.name())))
-                .isPresent();
-
+        boolean knowsOthers = ClusterNotes.knowsOthers(started);
         isRestored = before == Synchronised.RESTORED && !knowsOthers;
         state = knowsOthers && before == Synchronised.YES || before == Synchronised.RESTORED
                 ? State.SYNCHRONISED

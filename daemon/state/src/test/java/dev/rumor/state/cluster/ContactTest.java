@@ -28,6 +28,26 @@ class ContactTest {
                 .isEqualTo(Synchronised.YES);
     }
 
+    /// The log can store a member before the first commit. After a crash, only the note shows who has the keys.
+    @Test
+    void the_store_says_whether_a_node_is_a_founder_before_the_node_starts() {
+        RowStore store = new MemoryRowStore();
+        StoredKeys.create(store, ClusterNotes.NEW.encode(), 0);
+        store.commit();
+        assertThat(noteAfterLoad(store, false)).isEqualTo(Synchronised.YES);
+        assertThat(noteAfterLoad(store, true)).isEqualTo(Synchronised.NO);
+    }
+
+    private static Synchronised noteAfterLoad(RowStore store, boolean mustJoin) {
+        ClusterNotes.load(
+                new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}),
+                _ -> 1,
+                Event.Started.empty(1),
+                mustJoin);
+        store.rollback();
+        return ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster()).synchronised();
+    }
+
     /// The node could otherwise become active, crash before its first commit, and then count as synchronised.
     @Test
     void the_store_says_whether_a_directory_of_release_0_2_is_synchronised_before_the_node_starts() {
@@ -35,7 +55,7 @@ class ContactTest {
         StoredKeys.create(store, ClusterNotes.NONE.encode(), 0);
         store.commit();
         ClusterNotes.load(
-                new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, Event.Started.empty(1));
+                new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, Event.Started.empty(1), true);
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster())).isEqualTo(ClusterNotes.NEW);
     }
@@ -47,7 +67,7 @@ class ContactTest {
         store.commit();
         Event.Started started = new Event.Started(
                 Optional.of(TestReplicaHost.SELF), 0, List.of(), 0, List.of(), 1, ClusterVersion.V0_2);
-        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, started);
+        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, started, true);
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster()).origins())
                 .containsExactly(TestReplicaHost.SELF);
