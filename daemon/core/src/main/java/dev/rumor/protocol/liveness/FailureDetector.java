@@ -101,7 +101,7 @@ public final class FailureDetector {
         this.probes = new Probes(clock, timing, network, graph, watches);
         this.schedule = new ReportSchedule(clock, timing, overload, watches);
         this.reports = new ReportExchange(self, clock, timing, network, graph, random);
-        this.inquiries = new Inquiries(network, graph, watches, reports);
+        this.inquiries = new Inquiries(clock, timing, network, graph, watches, reports);
         this.challenges = new Challenges(clock, timing, graph);
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
         nextRound = beatAfter(clock.now());
@@ -215,6 +215,7 @@ public final class FailureDetector {
     public void unlinked(Peer peer) {
         watches.unlinked(peer);
         reports.unlinked(peer);
+        inquiries.unlinked(peer);
         newNeighbours.remove(peer);
         wake();
     }
@@ -356,6 +357,7 @@ public final class FailureDetector {
         if (network.hasSecurity() && challenges.check(self)) {
             schedule.request(timing.spareLink(), Need.CORRECTION);
         }
+        inquiries.expire();
         graph.expire(clock.now() - timing.timeout(), roster);
         verdicts.notices().retain(each -> roster.isMember(each) || graph.newest(each) != null);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
@@ -435,6 +437,9 @@ public final class FailureDetector {
         changes.lost().forEach(this::suspect);
         if (!changes.lost().isEmpty() || !changes.reached().isEmpty()) {
             verdicts.adjustDeadlines(graph.reachable());
+            if (!isOverloaded()) {
+                inquiries.reachabilityChanged();
+            }
         }
         if (!changes.lost().isEmpty()) {
             schedule.membersWereLost();

@@ -3,8 +3,11 @@ package dev.rumor.protocol.liveness;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Reports;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Asks all peers about a suspected member before it turns absent.
@@ -12,14 +15,30 @@ import java.util.function.Predicate;
 /// Reports travel only along watches, and a watch stays up for seconds after its link has broken. The report that ends
 /// a suspicion can be lost in this time, although other links work. An inquiry exchanges the recent reports on those.
 /// It names them only by their hashes, because an inner member of a tree gets an inquiry from each child.
+///
+/// The asked node can get the missing report only later, and the watches between both nodes can be slow. So an inquiry
+/// remains open for the time of a suspicion.
 final class Inquiries {
 
+    /// Enough for a mesh in which one half misses the other half.
+    private static final int MAX_OPEN = 1_024;
+
+    /// @param wasReachable whether this node reached the suspect when the peer asked
+    private record Question(Peer peer, Origin suspect, boolean wasReachable) {}
+
+    private final Clock clock;
+    private final Timing timing;
     private final Network network;
     private final Graph graph;
     private final Watches watches;
     private final ReportExchange reports;
 
-    Inquiries(Network network, Graph graph, Watches watches, ReportExchange reports) {
+    /// The questions of peers without a watch, which get no reports otherwise, and when each one ends.
+    private final Map<Question, Long> open = new LinkedHashMap<>();
+
+    Inquiries(Clock clock, Timing timing, Network network, Graph graph, Watches watches, ReportExchange reports) {
+        this.clock = clock;
+        this.timing = timing;
         this.network = network;
         this.graph = graph;
         this.watches = watches;
@@ -46,7 +65,41 @@ final class Inquiries {
         // have no watch with it, and do not pass the inquiry on.
         if (watches.get(peer.origin()) != null) {
             send(suspects.stream().filter(graph::isReachable).toList(), other -> watches.get(other.origin()) == null);
+        } else {
+            for (Origin suspect : suspects) {
+                if (open.size() < MAX_OPEN) {
+                    open.put(new Question(peer, suspect, graph.isReachable(suspect)), clock.now() + timing.suspicion());
+                }
+            }
         }
+    }
+
+    /// Answers again if a suspect has become reachable. If this node has lost a suspect only after the question, it
+    /// asks its own peers at once, because its regular inquiry would be too late for the peer.
+    void reachabilityChanged() {
+        expire();
+        Set<Peer> answered = new LinkedHashSet<>();
+        Set<Origin> lost = new LinkedHashSet<>();
+        for (Question question : List.copyOf(open.keySet())) {
+            if (question.wasReachable != graph.isReachable(question.suspect)) {
+                Long end = open.remove(question);
+                if (question.wasReachable) {
+                    lost.add(question.suspect);
+                    open.putIfAbsent(new Question(question.peer, question.suspect, false), end);
+                } else if (!question.peer.isFull() && answered.add(question.peer)) {
+                    reports.sendRecent(question.peer, List.of());
+                }
+            }
+        }
+        ask(List.copyOf(lost));
+    }
+
+    void expire() {
+        open.values().removeIf(end -> end <= clock.now());
+    }
+
+    void unlinked(Peer peer) {
+        open.keySet().removeIf(each -> each.peer == peer);
     }
 
     private void send(List<Origin> suspects, Predicate<Peer> isAsked) {

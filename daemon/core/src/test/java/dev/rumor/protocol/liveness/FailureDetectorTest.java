@@ -144,6 +144,26 @@ class FailureDetectorTest {
     }
 
     @Test
+    void aPeerWithoutAWatchGetsTheReportsThatArriveAfterItsInquiry() {
+        record Asker(Origin origin, long receivedAt, boolean isFull) implements Peer {}
+        Peer asker = new Asker(new Origin("asker", 1), 0, false);
+        ScriptedCluster cluster = securedCluster();
+        cluster.detector.received(
+                asker, new Message.Reports(List.of(), false, List.of(), List.of(DISTANT), List.of(1L)));
+
+        cluster.receive(report(NEIGHBOUR, 2, hears(SELF), hears(WITNESS)), report(WITNESS, 2, hears(NEIGHBOUR)));
+        cluster.run(ofMillis(100));
+        assertThat(cluster.sentTo.get(cluster))
+                .flatMap(Message.Reports::suspects)
+                .containsExactly(DISTANT);
+
+        Report found = report(WITNESS, 3, hears(NEIGHBOUR), hears(DISTANT));
+        cluster.receive(found);
+        cluster.run(ofMillis(100));
+        assertThat(cluster.sentTo.get(asker)).flatMap(Message.Reports::reports).contains(found);
+    }
+
+    @Test
     void aPeerCannotDeclareAReachableMemberAbsent() {
         ScriptedCluster cluster = securedCluster();
 

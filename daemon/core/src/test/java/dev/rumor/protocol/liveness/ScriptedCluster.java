@@ -8,7 +8,9 @@ import dev.rumor.protocol.message.Message.Heartbeat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final Verdicts verdicts;
     final FailureDetector detector;
     final List<Report> sentReports = new ArrayList<>();
+    final Map<Peer, List<Message.Reports>> sentTo = new HashMap<>();
     Heartbeat lastHeartbeat;
     boolean isNeighbourSlow;
     List<Origin> dialled = List.of();
@@ -146,6 +149,8 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
             lastHeartbeat = heartbeat;
         } else if (message instanceof Message.Reports reports && !peers.isEmpty()) {
             sentReports.addAll(reports.reports());
+            peers.forEach(
+                    peer -> sentTo.computeIfAbsent(peer, _ -> new ArrayList<>()).add(reports));
         }
     }
 
