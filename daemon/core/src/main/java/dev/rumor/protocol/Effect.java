@@ -90,8 +90,14 @@ public sealed interface Effect {
     /// Encode these drafts as the next run of this node, store it, and report [Event.Stored].
     ///
     /// @param clock hybrid clock of the last record
-    record AppendOwn(Origin origin, Position previous, long first, long clock, List<Run.Draft> drafts)
-            implements Effect {}
+    /// @param isSealed whether the end of the run gets a [seal][Signatures#hasOwnSeal]
+    record AppendOwn(Origin origin, Position previous, long first, long clock, List<Run.Draft> drafts, boolean isSealed)
+            implements Effect {
+
+        public AppendOwn(Origin origin, Position previous, long first, long clock, List<Run.Draft> drafts) {
+            this(origin, previous, first, clock, drafts, false);
+        }
+    }
 
     /// Remember that these records are lost. Readers get a gap in their place.
     record Skip(Origin origin, Gap gap) implements Effect {}

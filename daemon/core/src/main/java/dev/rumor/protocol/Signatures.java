@@ -1,6 +1,8 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 
 /// The cryptography that a host with security provides to its node. Keys and signatures are in Base64. No method
@@ -20,6 +22,11 @@ public interface Signatures {
 
     /// Whether the owner of the key has written this run under the origin of the run.
     boolean isSigned(Run run, String key);
+
+    /// Whether a run that was written with the key of this node ends at this position. The *seal* is a part of the
+    /// hash that only this key can compute, so it remains after the run and its signature are trimmed or damaged.
+    /// It has only 32 bits: limit the attempts of each peer.
+    boolean hasOwnSeal(Origin origin, Position position);
 
     /// Whether a client with the role `admin` has signed the statement.
     boolean isSignedByAdmin(String statement, String signature);

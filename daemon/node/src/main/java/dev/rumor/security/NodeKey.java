@@ -3,6 +3,7 @@ package dev.rumor.security;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Encoding;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
@@ -69,6 +70,11 @@ public final class NodeKey {
         byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
         Ed25519.sign(seed, 0, publicKey, 0, message, 0, message.length, signature, 0);
         return signature;
+    }
+
+    /// Returns 64 bits of a hash that only the owner of this key can compute.
+    public long keyedHash(byte[] message) {
+        return ByteBuffer.wrap(Encoding.hash("keyed hash", seed, message)).getLong();
     }
 
     /// Returns false for malformed keys and signatures.

@@ -78,7 +78,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -137,7 +136,7 @@ public final class TcpHost implements NodeLoop {
     private final Channels accepted;
     private final Listener listener;
     private final Store store;
-    private final UnaryOperator<Run> signer;
+    private final Function<Effect.AppendOwn, Run> encoder;
     private final Backpressure backpressure;
     private final PeerConnections peerConnections;
     private final PeerManager peers;
@@ -216,9 +215,9 @@ public final class TcpHost implements NodeLoop {
         CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
         this.peerConnections =
                 new PeerConnections(channels, options.observer(), zones, backpressure, this::handshakeFields);
-        this.signer = options.security() == null
-                ? RunCodec::withChecksum
-                : new NodeSignatures(options.security(), options.cluster())::sign;
+        this.encoder = options.security() == null
+                ? own -> RunCodec.withChecksum(RunCodec.encode(own))
+                : new NodeSignatures(options.security(), options.cluster())::encode;
         var ofPeers =
                 new PeerManager.Options(options.name(), options.cluster(), options.seeds(), options.security(), log);
         this.peers = new PeerManager(new ForPeers(), ofPeers, channels, accepted, peerConnections);
@@ -632,7 +631,7 @@ public final class TcpHost implements NodeLoop {
             case Effect.Connect connect -> peers.connect(connect);
             case Effect.Disconnect disconnect -> peers.disconnect(disconnect);
             case Effect.Append append -> append(append.run(), isUrgent(cause));
-            case Effect.AppendOwn own -> append(signer.apply(RunCodec.encode(own)), true);
+            case Effect.AppendOwn own -> append(encoder.apply(own), true);
             case Effect.Skip skip -> {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.logs().skipped(skip);

@@ -5,6 +5,8 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.node.Node;
@@ -71,6 +73,11 @@ public final class FuzzedNode {
         @Override
         public boolean isSigned(Run run, String key) {
             return run.end().hash() % 4 != 0;
+        }
+
+        @Override
+        public boolean hasOwnSeal(Origin origin, Position position) {
+            return position.hash() % 4 == 0;
         }
 
         @Override

@@ -2,10 +2,13 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /// Creates the records of a simulation. Their bytes do not matter, so all payloads of the same size share one
 /// array. Instead, each record has a unique number as its content, so that observers can identify it on every
@@ -23,6 +26,8 @@ public final class RecordEncoder {
 
     /// The records with real content, by their unique number.
     private final Map<Long, byte[]> contents = new HashMap<>();
+
+    private final Set<Position> sealed = new HashSet<>();
 
     private long lastNumber;
 
@@ -52,7 +57,7 @@ public final class RecordEncoder {
         long firstNumber = lastNumber + 1;
         lastNumber += count;
         long hash = Hash.combine(Hash.combine(own.previous().hash(), firstNumber), count);
-        return new Run(
+        Run run = new Run(
                 own.origin(),
                 own.previous(),
                 own.first(),
@@ -60,6 +65,14 @@ public final class RecordEncoder {
                 count > 1 ? lengths : singleLengths.computeIfAbsent(size, any -> lengths),
                 payload(size),
                 hash & ~NUMBER_MASK | firstNumber);
+        if (own.isSealed()) {
+            sealed.add(run.end());
+        }
+        return run;
+    }
+
+    boolean isSealed(Position end) {
+        return sealed.contains(end);
     }
 
     private byte[] payload(int bytes) {

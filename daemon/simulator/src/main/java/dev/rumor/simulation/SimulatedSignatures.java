@@ -2,11 +2,13 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 
 /// Security without cryptography: the key of a node is its name. Simulated members are honest, so the simulator
 /// checks only that a cluster still works if its members verify each other.
-record SimulatedSignatures(String key) implements Signatures {
+record SimulatedSignatures(String key, RecordEncoder encoder) implements Signatures {
 
     /// The signature of an admin for any statement.
     static final String APPROVAL = "admin";
@@ -29,6 +31,11 @@ record SimulatedSignatures(String key) implements Signatures {
     @Override
     public boolean isSigned(Run run, String signer) {
         return run.origin().name().equals(signer);
+    }
+
+    @Override
+    public boolean hasOwnSeal(Origin origin, Position position) {
+        return origin.name().equals(key) && encoder.isSealed(position);
     }
 
     @Override

@@ -120,7 +120,8 @@ public final class Simulation {
                     settings.software(),
                     Proof.NONE,
                     zone.isEmpty() ? Details.NONE : Details.NONE.with(Details.ZONE, zone));
-            members.add(member.withProof(new SimulatedSignatures(name).sign(member.statement(settings.cluster()))));
+            members.add(member.withProof(
+                    new SimulatedSignatures(name, encoder).sign(member.statement(settings.cluster()))));
         }
         return members;
     }

@@ -64,7 +64,7 @@ public final class Run {
         this.signature = new byte[0];
     }
 
-    private Run(Origin origin, Run run, byte[] signature) {
+    private Run(Origin origin, Run run, Position end, byte[] signature) {
         this.signature = signature;
         this.origin = origin;
         this.previous = run.previous;
@@ -73,16 +73,20 @@ public final class Run {
         this.lengths = run.lengths;
         this.bytes = run.bytes;
         this.size = run.size;
-        this.end = run.end;
+        this.end = end;
     }
 
     /// The same records in the log of another origin, see [dev.rumor.protocol.cluster.Branch].
     public Run withOrigin(Origin other) {
-        return new Run(other, this, signature);
+        return new Run(other, this, end, signature);
     }
 
     public Run withSignature(byte[] newSignature) {
-        return new Run(origin, this, newSignature);
+        return new Run(origin, this, end, newSignature);
+    }
+
+    public Run withHash(long hash) {
+        return new Run(origin, this, new Position(end.number(), hash), signature);
     }
 
     /// The signature of the origin, for the hosts. Without security, it is a checksum, or empty.

@@ -132,8 +132,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
-        this.publisher =
-                new Publisher(context, settings, directory, logs, receipts, throttle, disk, links::requireVersion);
+        this.publisher = new Publisher(
+                context, settings, directory, logs, receipts, throttle, disk, versions::current, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
         this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
         this.disputes = new DisputedRemovals(

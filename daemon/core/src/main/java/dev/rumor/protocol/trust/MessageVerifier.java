@@ -14,9 +14,12 @@ import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.origins.Logs;
+import dev.rumor.protocol.origins.OriginLog;
 import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -33,6 +36,9 @@ public final class MessageVerifier implements Verifier {
     /// How often this node asks a peer for its own lost records. A transfer can end early.
     private static final long OWN_LOG_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /// A member can try one wrong seal in this time, so it would need more than a century to guess one.
+    private static final long SEAL_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Context context;
     private final Directory directory;
     private final Membership membership;
@@ -41,6 +47,9 @@ public final class MessageVerifier implements Verifier {
     private final EntryVerifier entries;
     private final Witnesses witnesses;
     private int earlyLogs;
+
+    /// When this node checks the next seal of a peer, by name, because a new link must not allow a new attempt.
+    private final Map<String, Long> nextSealChecks = new LinkedHashMap<>();
 
     public MessageVerifier(
             Context context,
@@ -75,7 +84,7 @@ public final class MessageVerifier implements Verifier {
                 new Message.Commits(
                         select(commits, each -> isKnown(each.origin()) && speaksFor(link, each.origin(), "a commit")));
             case Message.Unavailable answer -> isPossible(link, answer.origin(), answer.next()) ? answer : null;
-            case Message.History history -> canDivide(link, history.origin()) ? history : null;
+            case Message.History history -> canDivide(link, history) ? history : null;
             case Message.Entries _,
                     Message.Heartbeat _,
                     Message.Reports _,
@@ -134,7 +143,13 @@ public final class MessageVerifier implements Verifier {
 
     /// A member whose log has two continuations first replaces its origin, see [#isPossible]. This node may be the only
     /// one with the other continuation, so it visits that member.
-    private boolean canDivide(Link link, Origin origin) {
+    private boolean canDivide(Link link, Message.History history) {
+        Origin origin = history.origin();
+        if (!history.positions().isEmpty()
+                && provesLoss(link, origin, history.positions().getLast())) {
+            directory.lostRecords();
+            return false;
+        }
         Member member = membership.get(origin);
         if (member != null) {
             routes.visit(member);
@@ -189,13 +204,13 @@ public final class MessageVerifier implements Verifier {
     }
 
     /// If the peer has records of this node that this node lacks, the directory was restored or copied, and needs
-    /// a new origin. This node believes it when it receives such a run with its own signature, or when a second
-    /// member says the same.
+    /// a new origin. This node believes it if the position has its own seal, or when a second member says the same.
+    /// Below the cluster version 0.5, runs have no seal, so it also asks for a run with its own signature.
     private boolean isPossible(Link link, Origin origin, Position position) {
-        if (!directory.isOwn(origin) || position.number() == 0 || logs.contains(origin, position)) {
+        if (!isMissingInOwnLog(origin, position)) {
             return isKnown(origin);
         }
-        if (witnesses.areTwo(link.name(), "lost records of " + origin)) {
+        if (provesLoss(link, origin, position) || witnesses.areTwo(link.name(), "lost records of " + origin)) {
             directory.lostRecords();
         } else if (link.comparison().mayRequestOwnLog(context.now())) {
             link.comparison().ownLogRequested(context.now(), OWN_LOG_NANOS);
@@ -204,5 +219,19 @@ public final class MessageVerifier implements Verifier {
                     link, new Message.Fetch(List.of(new Message.Missing(origin, Position.START, Position.MAX_NUMBER))));
         }
         return false;
+    }
+
+    private boolean isMissingInOwnLog(Origin origin, Position position) {
+        return directory.isOwn(origin) && position.number() > 0 && !logs.contains(origin, position);
+    }
+
+    private boolean provesLoss(Link link, Origin origin, Position position) {
+        OriginLog log = directory.isOwn(origin) ? logs.get(origin) : null;
+        if (!isMissingInOwnLog(origin, position) && (log == null || !log.contradicts(position))) {
+            return false;
+        }
+        nextSealChecks.values().removeIf(time -> time <= context.now());
+        return nextSealChecks.putIfAbsent(link.name(), context.now() + SEAL_NANOS) == null
+                && context.signatures().hasOwnSeal(origin, position);
     }
 }

@@ -20,7 +20,7 @@ public record ClusterVersion(int major, int minor) implements Comparable<Cluster
     /// Adds the messages of the failure detector.
     public static final ClusterVersion V0_4 = new ClusterVersion(0, 4);
 
-    /// Members keep deletions on their disks, and compare them.
+    /// Members keep deletions on their disks, and compare them. With security, they seal the ends of their runs.
     public static final ClusterVersion V0_5 = new ClusterVersion(0, 5);
 
     private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Writes the records of clients to the log of this node.
 ///
@@ -46,6 +47,7 @@ public final class Publisher implements Timed {
     private final ReceiptTracker receipts;
     private final WriteThrottle throttle;
     private final DiskHealth disk;
+    private final Supplier<ClusterVersion> version;
     private final Function<ClusterVersion, Rejection> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
@@ -70,7 +72,9 @@ public final class Publisher implements Timed {
             ReceiptTracker receipts,
             WriteThrottle throttle,
             DiskHealth disk,
+            Supplier<ClusterVersion> version,
             Function<ClusterVersion, Rejection> requireVersion) {
+        this.version = version;
         this.requireVersion = requireVersion;
         this.context = context;
         this.settings = settings;
@@ -180,7 +184,8 @@ public final class Publisher implements Timed {
             count += request.draft().count();
         }
         writtenTo = directory.origin();
-        logs.appendOwn(directory.origin(), first, count, cost, drafts);
+        boolean isSealed = context.hasSecurity() && !version.get().isBefore(ClusterVersion.V0_5);
+        logs.appendOwn(directory.origin(), first, count, cost, drafts, isSealed);
         if (logs.isFull()) {
             // The next records wait for the receipts of these.
             logs.get(writtenTo).demand().becameUrgent(first + count - 1, context.now());

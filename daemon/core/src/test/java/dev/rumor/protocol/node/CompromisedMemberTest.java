@@ -310,6 +310,22 @@ class CompromisedMemberTest extends BothVersions {
     }
 
     @Test
+    void it_can_try_only_one_seal_per_second() {
+        Message sealed = vector(victim.origin(), victim.signatures.seal(7));
+        assertRefused(Warn.Kind.UNCONFIRMED, vector(victim.origin(), attacker.signatures.seal(7)));
+        assertThat(TestHost.only(send(sealed), Effect.OpenOrigin.class)).isEmpty();
+        pass(2);
+        assertThat(TestHost.only(send(sealed), Effect.OpenOrigin.class)).hasSize(1);
+    }
+
+    @Test
+    void runs_have_a_seal_only_if_all_members_accept_it() {
+        broadcast(victim);
+        assertThat(victim.effects(Effect.AppendOwn.class).getLast().isSealed())
+                .isEqualTo(!victim.node.status().clusterVersion().isBefore(ClusterVersion.V0_5));
+    }
+
+    @Test
     void it_cannot_make_a_member_a_duplicate() {
         long process = victim.effects(Effect.Send.class).stream()
                 .map(Effect.Send::message)

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 
 /// A signature is the key followed by the statement. The authority gives a name to all keys that begin with it.
@@ -33,6 +35,15 @@ record TestSignatures(String key, boolean hasAuthority) implements Signatures {
     @Override
     public boolean isSigned(Run run, String signer) {
         return isSigned(run.toString(), new String(run.signature(), UTF_8), signer);
+    }
+
+    Position seal(long number) {
+        return new Position(number, key.hashCode() + number);
+    }
+
+    @Override
+    public boolean hasOwnSeal(Origin origin, Position position) {
+        return position.equals(seal(position.number()));
     }
 
     @Override

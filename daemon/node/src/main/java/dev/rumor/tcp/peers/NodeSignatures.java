@@ -2,8 +2,11 @@ package dev.rumor.tcp.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeKey;
 import dev.rumor.security.NodeSecurity;
@@ -39,14 +42,34 @@ public final class NodeSignatures implements Signatures {
         return new Proof(key(), admission(), encode(security.key().sign(statement.getBytes(UTF_8))));
     }
 
+    /// Encodes and signs the next run of this node.
+    public Run encode(Effect.AppendOwn own) {
+        Run run = RunCodec.encode(own);
+        return sign(own.isSealed() ? run.withHash(sealedHash(run.origin(), run.end())) : run);
+    }
+
+    private long sealedHash(Origin origin, Position end) {
+        long content = end.hash() & ~RunCodec.SEAL_MASK;
+        String statement = "seal " + cluster + " " + origin + " " + end.number() + " " + content;
+        return content | security.key().keyedHash(statement.getBytes(UTF_8)) & RunCodec.SEAL_MASK;
+    }
+
+    @Override
+    public boolean hasOwnSeal(Origin origin, Position position) {
+        return position.hash() == sealedHash(origin, position);
+    }
+
     public Run sign(Run run) {
         return run.withSignature(security.key().sign(statement(run)));
     }
 
     /// Contains the whole digest, because the 64 bits of the running hash are too few against an attacker.
     private byte[] statement(Run run) {
-        return ("run " + cluster + " " + run.origin() + " " + run.previous().number() + " "
-                        + encode(RunCodec.digest(run)))
+        byte[] digest = RunCodec.digest(run);
+        String seal = run.end().hash() == RunCodec.hash(digest)
+                ? ""
+                : " " + (run.end().hash() & RunCodec.SEAL_MASK);
+        return ("run " + cluster + " " + run.origin() + " " + run.previous().number() + " " + encode(digest) + seal)
                 .getBytes(UTF_8);
     }
 

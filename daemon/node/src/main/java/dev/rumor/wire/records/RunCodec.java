@@ -22,6 +22,9 @@ public final class RunCodec {
     /// The maximum number of records in a run. Nodes create smaller runs.
     public static final int MAX_RECORDS = 65_536;
 
+    /// The bits of the running hash that the origin of a signed run can replace with its seal.
+    public static final long SEAL_MASK = 0xffff_ffffL;
+
     private static final int POSITIONS_AND_CLOCK_BYTES = 4 * Long.BYTES;
 
     private static final int SIGNATURE_BYTES = 64;
@@ -58,9 +61,10 @@ public final class RunCodec {
         return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash);
     }
 
-    /// Whether the running hash of the run is correct.
+    /// Whether the running hash of the run is correct. Only the signature covers a seal.
     public static boolean verify(Run run) {
-        return run.end().hash() == hash(digest(run));
+        long difference = run.end().hash() ^ hash(digest(run));
+        return (run.signature().length == SIGNATURE_BYTES ? difference & ~SEAL_MASK : difference) == 0;
     }
 
     /// Adds a checksum in place of a signature. A receiver verifies it much faster than the running hash.
@@ -88,12 +92,13 @@ public final class RunCodec {
                 .array();
     }
 
-    /// The SHA-256 digest that begins with the running hash of this run.
+    /// The SHA-256 digest from which the running hash of this run is taken.
     public static byte[] digest(Run run) {
         return digest(run.previous().hash(), run.first(), run.clock(), run.count(), run::length, run.bytes());
     }
 
-    private static long hash(byte[] digest) {
+    /// The running hash without a seal.
+    public static long hash(byte[] digest) {
         return ByteBuffer.wrap(digest).getLong();
     }
 
