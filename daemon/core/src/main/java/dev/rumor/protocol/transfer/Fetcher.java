@@ -464,10 +464,21 @@ public final class Fetcher implements Timed {
     }
 
     /// The peer has another continuation of this log, so it cannot repair the damaged records of this one.
+    ///
+    /// A request for the next records waits for the division of the log. With security, the writer has to
+    /// see the fork first. If it has trimmed that part, it never will, so this node continues where the log
+    /// of the writer begins.
     public void diverged(Link link, Origin origin) {
         Key key = new Key(origin, true);
         if (hasRequested(link, key)) {
             diverged(link, origin, requests.get(key).after);
+        }
+        Request next = requests.get(new Key(origin, false));
+        if (next != null && next.source == link && context.hasSecurity() && membership.get(origin) != null) {
+            Refusal ofWriter = next.refusals.get(origin.name());
+            if (ofWriter != null && ofWriter.answer.isTrimmed()) {
+                diverged(link, origin, next.after);
+            }
         }
     }
 

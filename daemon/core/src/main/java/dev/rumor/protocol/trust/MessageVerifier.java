@@ -84,7 +84,9 @@ public final class MessageVerifier implements Verifier {
                 new Message.Commits(
                         select(commits, each -> isKnown(each.origin()) && speaksFor(link, each.origin(), "a commit")));
             case Message.Unavailable answer -> isPossible(link, answer.origin(), answer.next()) ? answer : null;
-            case Message.History history -> canDivide(link, history) ? history : null;
+            // Without positions, the message says only that the peer cannot provide the requested records.
+            case Message.History history ->
+                canDivide(link, history) ? history : new Message.History(history.origin(), List.of(), List.of());
             case Message.Entries _,
                     Message.Heartbeat _,
                     Message.Reports _,
