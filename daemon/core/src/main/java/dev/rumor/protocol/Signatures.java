@@ -28,6 +28,9 @@ public interface Signatures {
     /// It has only 32 bits: limit the attempts of each peer.
     boolean hasOwnSeal(Origin origin, Position position);
 
+    /// A hash that only the owner of the key of this node can compute.
+    long keyedHash(String statement);
+
     /// Whether a client with the role `admin` has signed the statement.
     boolean isSignedByAdmin(String statement, String signature);
 

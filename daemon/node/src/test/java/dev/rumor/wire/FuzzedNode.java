@@ -76,6 +76,11 @@ public final class FuzzedNode {
         }
 
         @Override
+        public long keyedHash(String statement) {
+            return 0;
+        }
+
+        @Override
         public boolean hasOwnSeal(Origin origin, Position position) {
             return position.hash() % 4 == 0;
         }

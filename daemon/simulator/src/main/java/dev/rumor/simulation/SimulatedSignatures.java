@@ -2,6 +2,7 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -31,6 +32,11 @@ record SimulatedSignatures(String key, RecordEncoder encoder) implements Signatu
     @Override
     public boolean isSigned(Run run, String signer) {
         return run.origin().name().equals(signer);
+    }
+
+    @Override
+    public long keyedHash(String statement) {
+        return Hash.combine(key.hashCode(), statement.hashCode());
     }
 
     @Override

@@ -8,5 +8,6 @@
 /// | `ReceiptDemand` | which receipts for one log are awaited |
 /// | `MemberGaps` | the records that members have skipped, which do not count as stored |
 /// | `Directory` | identifies the data directory, and gives it a new origin if it has lost records |
+/// | `NumberSeal` | proves such a loss below the cluster version 0.5 |
 /// | `HybridClock` | the timestamps of new records |
 package dev.rumor.protocol.origins;

@@ -14,6 +14,7 @@ import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.origins.Logs;
+import dev.rumor.protocol.origins.NumberSeal;
 import dev.rumor.protocol.origins.OriginLog;
 import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
@@ -39,6 +40,9 @@ public final class MessageVerifier implements Verifier {
     /// A member can try one wrong seal in this time, so it would need more than a century to guess one.
     private static final long SEAL_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// The same for the 16 bits of a [NumberSeal].
+    private static final long NUMBER_SEAL_NANOS = Duration.ofDays(1).toNanos();
+
     private final Context context;
     private final Directory directory;
     private final Membership membership;
@@ -50,6 +54,8 @@ public final class MessageVerifier implements Verifier {
 
     /// When this node checks the next seal of a peer, by name, because a new link must not allow a new attempt.
     private final Map<String, Long> nextSealChecks = new LinkedHashMap<>();
+
+    private final Map<String, Long> nextNumberChecks = new LinkedHashMap<>();
 
     public MessageVerifier(
             Context context,
@@ -207,7 +213,7 @@ public final class MessageVerifier implements Verifier {
 
     /// If the peer has records of this node that this node lacks, the directory was restored or copied, and needs
     /// a new origin. This node believes it if the position has its own seal, or when a second member says the same.
-    /// Below the cluster version 0.5, runs have no seal, so it also asks for a run with its own signature.
+    /// The runs of older releases have no seal, so it also asks for a run with its own signature.
     private boolean isPossible(Link link, Origin origin, Position position) {
         if (!isMissingInOwnLog(origin, position)) {
             return isKnown(origin);
@@ -234,6 +240,19 @@ public final class MessageVerifier implements Verifier {
         }
         nextSealChecks.values().removeIf(time -> time <= context.now());
         return nextSealChecks.putIfAbsent(link.name(), context.now() + SEAL_NANOS) == null
-                && context.signatures().hasOwnSeal(origin, position);
+                && (context.signatures().hasOwnSeal(origin, position) || isLostNumber(link, origin, position.number()));
+    }
+
+    private boolean isLostNumber(Link link, Origin origin, long number) {
+        OriginLog log = logs.get(origin);
+        nextNumberChecks.values().removeIf(time -> time <= context.now());
+        if (log != null && log.atOrBefore(number).number() == number || nextNumberChecks.containsKey(link.name())) {
+            return false;
+        }
+        boolean isValid = NumberSeal.isValid(context.signatures(), origin, number);
+        if (!isValid) {
+            nextNumberChecks.put(link.name(), context.now() + NUMBER_SEAL_NANOS);
+        }
+        return isValid;
     }
 }

@@ -185,6 +185,9 @@ public final class Publisher implements Timed {
         }
         writtenTo = directory.origin();
         boolean isSealed = context.hasSecurity() && !version.get().isBefore(ClusterVersion.V0_5);
+        if (context.hasSecurity() && !isSealed) {
+            first = directory.withNumberSeal(first, count);
+        }
         logs.appendOwn(directory.origin(), first, count, cost, drafts, isSealed);
         if (logs.isFull()) {
             // The next records wait for the receipts of these.

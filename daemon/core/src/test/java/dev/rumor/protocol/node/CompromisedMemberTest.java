@@ -18,6 +18,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.origins.NumberSeal;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
@@ -316,6 +317,28 @@ class CompromisedMemberTest extends BothVersions {
         assertThat(TestHost.only(send(sealed), Effect.OpenOrigin.class)).isEmpty();
         pass(2);
         assertThat(TestHost.only(send(sealed), Effect.OpenOrigin.class)).hasSize(1);
+    }
+
+    private boolean believesLossOf(long number) {
+        pass(2);
+        return !TestHost.only(send(vector(victim.origin(), new Position(number, 1))), Effect.OpenOrigin.class)
+                .isEmpty();
+    }
+
+    @Test
+    void only_a_sealed_number_that_the_log_has_not_used_proves_a_loss() {
+        long used = broadcast(victim).end().number();
+        assertThat(believesLossOf(used)).isFalse();
+        assertThat(believesLossOf(NumberSeal.atOrAfter(victim.signatures, victim.origin(), used + 1)))
+                .isTrue();
+    }
+
+    @Test
+    void it_cannot_try_one_number_after_another() {
+        long sealed = NumberSeal.atOrAfter(victim.signatures, victim.origin(), 1);
+        assertThat(believesLossOf(sealed + 1)).isFalse();
+        pass(60);
+        assertThat(believesLossOf(sealed)).isFalse();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -39,6 +40,11 @@ record TestSignatures(String key, boolean hasAuthority) implements Signatures {
 
     Position seal(long number) {
         return new Position(number, key.hashCode() + number);
+    }
+
+    @Override
+    public long keyedHash(String statement) {
+        return Hash.combine(key.hashCode(), statement.hashCode());
     }
 
     @Override

@@ -51,7 +51,12 @@ public final class NodeSignatures implements Signatures {
     private long sealedHash(Origin origin, Position end) {
         long content = end.hash() & ~RunCodec.SEAL_MASK;
         String statement = "seal " + cluster + " " + origin + " " + end.number() + " " + content;
-        return content | security.key().keyedHash(statement.getBytes(UTF_8)) & RunCodec.SEAL_MASK;
+        return content | keyedHash(statement) & RunCodec.SEAL_MASK;
+    }
+
+    @Override
+    public long keyedHash(String statement) {
+        return security.key().keyedHash(statement.getBytes(UTF_8));
     }
 
     @Override
