@@ -14,6 +14,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,31 @@ class ForkedLogsTest extends BothVersions {
         List<Effect> effects = peers.send(A, new Message.History(A, List.of(gap.after(), gap.upTo()), List.of(gap)));
 
         assertThat(effects).contains(new Effect.SaveEntry(new Branch(A, gap.upTo())));
+    }
+
+    /// With security, nobody divides the log of a member that cannot see the fork itself.
+    @Test
+    void a_node_follows_a_writer_that_has_trimmed_the_fork() {
+        TestHost node = TestHost.secured(settings("node"), new TestSignatures("node", false));
+        TestHost writer = TestHost.secured(settings("writer"), new TestSignatures("writer", false));
+        TestHost other = TestHost.secured(settings("other"), new TestSignatures("other", false));
+        TestHost.connect(1, writer, node);
+        TestHost.connect(2, other, node);
+        TestHost.connect(3, other, writer);
+        TestHost.pass(Duration.ofSeconds(5), node, writer, other);
+        Origin origin = writer.origin();
+        Run ofCopy = TestHost.run(origin, Position.START, 10, 1, 5);
+        Position begin = new Position(20, 1);
+        node.handle(new Event.Received(1, new Message.Runs(new Message.Delivery(false, false), List.of(ofCopy))));
+        node.handle(new Event.Received(1, new Message.Unavailable(origin, ofCopy.end(), begin, true)));
+        TestHost.pass(Duration.ofMillis(300), node);
+        assertThat(node.effects(Effect.Skip.class)).isEmpty();
+
+        node.handle(new Event.Received(2, new Message.History(origin, List.of(Position.START, begin), List.of())));
+        TestHost.pass(Duration.ofMillis(300), node);
+
+        assertThat(node.effects(Effect.Skip.class))
+                .containsExactly(new Effect.Skip(origin, new Gap(ofCopy.end(), begin)));
     }
 
     @Test
