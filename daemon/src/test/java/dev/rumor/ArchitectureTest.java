@@ -314,13 +314,12 @@ class ArchitectureTest {
     void subpackagesHaveNoCycles() {
         DescribedPredicate<JavaClass> clientParts =
                 resideInAnyPackage("dev.rumor.client.protocol", "dev.rumor.client.security", "dev.rumor.client.text");
-        DescribedPredicate<JavaClass> unchecked =
-                resideInAnyPackage("dev.rumor", "dev.rumor.protocol..", "dev.rumor.consul..", "dev.rumor.services..");
+
         slices().matching("dev.(**)")
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(resideInAPackage("dev.rumor.client"), clientParts)
-                .check(CLASSES.that(DescribedPredicate.not(unchecked)));
+                .check(CLASSES);
     }
 
     @ParameterizedTest
