@@ -66,7 +66,6 @@ final class HeartbeatDetection implements AbsenceDetection {
 
     /// Call this after the member list was loaded.
     void start(List<Entry> entries) {
-
         entries.stream().filter(Absence.class::isInstance).forEach(each -> saved.add(each.origin()));
         verdicts.assume(saved);
         List.copyOf(saved).forEach(this::save);
@@ -136,7 +135,6 @@ final class HeartbeatDetection implements AbsenceDetection {
     }
 
     void membersChanged() {
-
         if (detector != null) {
             detector.membersChanged();
         }

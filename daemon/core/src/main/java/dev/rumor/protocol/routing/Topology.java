@@ -204,7 +204,6 @@ public final class Topology implements Routing {
 
     @Override
     public void attached(Link link, Message.Attach attach) {
-
         current.attached(link, attach);
         choose();
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /// without a documented reason, and must not use more memory than its limits allow.
 class HostileInputTest extends BothVersions {
 
-    private static final int SEEDS = Integer.getInteger("hostile.seeds", 50);
+    private static final int SEEDS = 50;
     private static final int MESSAGES = 400;
     private static final Quorum TWO = Quorum.of(2);
 

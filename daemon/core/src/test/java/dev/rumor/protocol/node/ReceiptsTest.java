@@ -167,6 +167,7 @@ class ReceiptsTest extends BothVersions {
     void all_includes_an_absent_joining_member_while_it_is_connected() {
         startWithAbsent(joining(B));
         host.connectWithoutHeartbeats(B.tag(), B);
+        TestHost.pass(Duration.ofMinutes(1), host); // a handshake makes the member present for one timeout
         Position end = writeForAll();
         receipt(A, end, Skipped.NONE);
         assertThat(isConfirmed()).isFalse();

@@ -80,8 +80,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
                     "protocol/receipts/ReceiptTable.java",
-                    "if (upTo >= log.commits().upTo() || group.activeSince() <= log.commits().activeVersion()) {",
-                    "if (upTo >= 0) {"),
+                    "if (upTo >= log.commits().upTo()",
+                    "if (upTo >= 0"),
             new PlantedBug(
                     "a node trims records that only a majority has stored",
                     11,
