@@ -4,6 +4,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.Snapshot;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -87,12 +88,22 @@ public final class HistoryView {
 
         List<KeyTimeline> timelines = new ArrayList<>();
         for (Revisions key : all.keys().values()) {
-            KeyEntry entry = entries.get(key.key());
+            KeyEntry entry = winner(key, state.map());
             key.keepChanges(history.values());
             Repeats.expand(key.all(), each -> state.purges().covers(key.key(), each.timestamp()));
             timelines.add(new KeyTimeline(key.key(), key.ranked(entry), entry, gapEnd, horizon));
         }
         return timelines.iterator();
+    }
+
+    /// The entry of the map, unless it is the tombstone of an older write that stands for a later deletion.
+    private static @Nullable KeyEntry winner(Revisions key, Snapshot map) {
+        KeyEntry entry = map.entries().get(key.key());
+        boolean isOutdated = entry != null
+                && entry.isTombstone()
+                && key.all().stream().anyMatch(each -> each.timestamp() > entry.timestamp())
+                && (entry.isCopiedDeletion() || map.deletions().timestampOf(key.key()) > entry.timestamp());
+        return isOutdated ? null : entry;
     }
 
     private boolean isInPage(String key) {
