@@ -194,12 +194,11 @@ record PlantedBug(String description, long seed, String file, String original, S
 
             // The replicated map.
             new PlantedBug(
-                    "a deleted key is forgotten before all members have sent their older writes",
+                    "a deletion is forgotten together with its tombstone",
                     50,
                     "state/map/StateMap.java",
-                    "long complete = lifetimes.completeTimestamp(announced);",
-                    // The map also keeps no tombstone for watchers, as when it is near its limits.
-                    "long complete = lifetimes.completeTimestamp(_ -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
+                    "certain.add(tombstone);",
+                    ""),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
@@ -225,11 +224,11 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
             new PlantedBug(
-                    "a member never announces that it has sent its older writes",
+                    "a copy of a map omits the deletions",
                     7,
-                    "state/map/StateMap.java",
-                    "return newest > 0 && newest >= progress.of(own).timestamp();",
-                    "return newest < 0;"),
+                    "state/sync/MapSync.java",
+                    "return deletions.request(0);",
+                    ""),
             new PlantedBug(
                     "a lost update is not reported",
                     8,

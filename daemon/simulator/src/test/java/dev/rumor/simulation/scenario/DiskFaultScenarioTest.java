@@ -8,9 +8,11 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -162,9 +164,23 @@ class DiskFaultScenarioTest {
         }
     }
 
-    @Test
-    void tombstonesDoNotFillTheMapsOfTheOthers() {
-        KeyCluster cluster = KeyCluster.started(3, KeyCluster.TIGHT);
+    private static KeyCluster fullMaps(int hosts, String software) {
+        return new KeyCluster(SimulationOptions.of(hosts, 1), KeyCluster.TIGHT)
+                .install(software)
+                .start();
+    }
+
+    /// Release 0.4 needs the tombstone for this.
+    private static void assertRemembersDeletion(StateMap map, String software) {
+        Object remembered =
+                software.equals("0.4.0") ? map.find("a") : map.deletions().find("a");
+        assertThat(remembered).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", Simulation.SOFTWARE})
+    void tombstonesDoNotFillTheMapsOfTheOthers(String software) {
+        KeyCluster cluster = fullMaps(3, software);
         cluster.write(0, KeyCluster.put("old", "1"));
         cluster.run(10);
         cluster.host(1).fillDisk();
@@ -181,9 +197,10 @@ class DiskFaultScenarioTest {
         cluster.assertAllHave("old", null);
     }
 
-    @Test
-    void aTombstoneRemainsUntilTheOlderWritesOfAFaultyMemberHaveArrived() {
-        KeyCluster cluster = KeyCluster.started(2, KeyCluster.TIGHT);
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", Simulation.SOFTWARE})
+    void aDeletionIsKnownUntilTheOlderWritesOfAFaultyMemberHaveArrived(String software) {
+        KeyCluster cluster = fullMaps(2, software);
         cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
         cluster.run(10);
         cluster.simulation.limitBandwidth(cluster.host(1), cluster.host(0), 500_000);
@@ -199,16 +216,16 @@ class DiskFaultScenarioTest {
         cluster.run(25);
 
         assertThat(detail(cluster.host(0), cluster.host(1), Details.DISK)).isEqualTo("full");
-        assertThat(cluster.map(0).find("a")).as("the tombstone").isNotNull();
+        assertRemembersDeletion(cluster.map(0), software);
         cluster.host(1).freeDisk();
         cluster.run(60);
         cluster.assertAllHave("a", null);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"full", "hanging"})
-    void onlyTheTombstonesOfUnfinishedWritesWaitForAFaultyMember(String fault) {
-        KeyCluster cluster = KeyCluster.started(2, KeyCluster.TIGHT);
+    @CsvSource({"full, 0.4.0", "hanging, 0.4.0", "full, " + Simulation.SOFTWARE, "hanging, " + Simulation.SOFTWARE})
+    void anUnfinishedWriteLosesAgainstADeletionAndKeepsNoOtherTombstone(String fault, String software) {
+        KeyCluster cluster = fullMaps(2, software);
         cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
         cluster.run(10);
         SimulatedHost sick = cluster.host(1);
@@ -225,7 +242,7 @@ class DiskFaultScenarioTest {
 
         assertThat(detail(cluster.host(0), sick, Details.DISK)).isEqualTo(fault);
         assertThat(cluster.map(0).find("b")).as("the other tombstone").isNull();
-        assertThat(cluster.map(0).find("a")).as("the tombstone").isNotNull();
+        assertRemembersDeletion(cluster.map(0), software);
         sick.setSyncDelay(Delay.NONE);
         sick.freeDisk();
         cluster.run(60);

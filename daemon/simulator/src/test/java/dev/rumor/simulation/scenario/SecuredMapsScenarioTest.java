@@ -102,7 +102,9 @@ class SecuredMapsScenarioTest {
 
     @Test
     void aMapThatHasSkippedTheLastRecordOfAMemberRemovesItsTombstones() {
-        start(3, TIGHT);
+        cluster = new KeyCluster(SimulationOptions.of(3, 1), TIGHT).install("0.4.0");
+        cluster.simulation.useSecurity();
+        cluster.start();
         cluster.write(0, put("kept", "value"), Draft.delete("deleted"));
         SimulatedHost member = cluster.host(2);
         cluster.cutOff(2);
