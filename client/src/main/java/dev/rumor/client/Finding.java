@@ -27,6 +27,8 @@ public record Finding(Severity severity, String kind, String member, String mess
             "secret_file",
             "file",
             "watcher",
+            "late_write",
+            "deletions",
             "unknown");
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.

@@ -9,16 +9,18 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class KeyAttributes {
 
-    public static final KeyAttributes NONE = new KeyAttributes(0, "", false);
+    public static final KeyAttributes NONE = new KeyAttributes(0, "", false, false);
 
     private final long flags;
     private final String rollout;
     private final boolean isRevert;
+    private final boolean isLate;
 
-    private KeyAttributes(long flags, String rollout, boolean isRevert) {
+    private KeyAttributes(long flags, String rollout, boolean isRevert, boolean isLate) {
         this.flags = flags;
         this.rollout = rollout;
         this.isRevert = isRevert;
+        this.isLate = isLate;
     }
 
     /// The `Flags` of the Consul API: 64 bits that Rumor does not interpret.
@@ -27,7 +29,7 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withFlags(long newFlags) {
-        return newFlags == flags ? this : new KeyAttributes(newFlags, rollout, isRevert);
+        return newFlags == flags ? this : new KeyAttributes(newFlags, rollout, isRevert, isLate);
     }
 
     /// The id of the rollout that has staged this value; empty for a stable value. A write ignores it.
@@ -41,7 +43,7 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withRollout(String id) {
-        return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id, isRevert);
+        return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id, isRevert, isLate);
     }
 
     /// Whether a revert or an undo has written this value or deletion. A write ignores it, and a history shows it only
@@ -51,7 +53,17 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withRevert(boolean isMarked) {
-        return isMarked == isRevert ? this : new KeyAttributes(flags, rollout, isMarked);
+        return isMarked == isRevert ? this : new KeyAttributes(flags, rollout, isMarked, isLate);
+    }
+
+    /// Whether this write may have restored a deleted key, because it has arrived after the node had forgotten newer
+    /// deletions. Only a history shows it, and a write ignores it.
+    public boolean isLate() {
+        return isLate;
+    }
+
+    public KeyAttributes withLate(boolean isMarked) {
+        return isMarked == isLate ? this : new KeyAttributes(flags, rollout, isRevert, isMarked);
     }
 
     public boolean isEmpty() {
@@ -63,17 +75,18 @@ public final class KeyAttributes {
         return other instanceof KeyAttributes that
                 && flags == that.flags
                 && rollout.equals(that.rollout)
-                && isRevert == that.isRevert;
+                && isRevert == that.isRevert
+                && isLate == that.isLate;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(flags, rollout, isRevert);
+        return Objects.hash(flags, rollout, isRevert, isLate);
     }
 
     @Override
     public String toString() {
         return "flags " + Long.toUnsignedString(flags) + (isStaged() ? ", staged by " + rollout : "")
-                + (isRevert ? ", reverted" : "");
+                + (isRevert ? ", reverted" : "") + (isLate ? ", late" : "");
     }
 }

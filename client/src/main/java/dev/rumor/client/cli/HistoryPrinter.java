@@ -40,7 +40,7 @@ final class HistoryPrinter {
             row("KEY", "TIME", "ID", "AUTHOR", "MESSAGE", "VALUE");
         }
         KeyValue value = entry.value();
-        String message = entry.message().isEmpty() ? "-" : InputKey.shorten(entry.message());
+        String message = message(entry).isEmpty() ? "-" : InputKey.shorten(message(entry));
         row(value.key(), Timestamps.format(value.time()), value.id().toString(), author(entry), message, text(value));
         if (count % ListCommand.MAX_TABLE_ROWS == 0) {
             printRows();
@@ -64,7 +64,7 @@ final class HistoryPrinter {
         }
         String time = Timestamps.format(value.time());
         new Table()
-                .row(time, value.id().toString(), author(entry), entry.message())
+                .row(time, value.id().toString(), author(entry), message(entry))
                 .print(out);
         HistoryReader older = new HistoryReader(client, HistoryQuery.ofKey(value.key()));
         if (older.skipTo(value.id()).isEmpty() || entry.followsGap()) {
@@ -73,6 +73,12 @@ final class HistoryPrinter {
         KeyValue before = older.hasNext() ? older.next().value() : null;
         new KeyDiff(out, false, hidden)
                 .print(KeyChange.set(value.key(), value.value()), before == null || before.isDeleted() ? null : before);
+    }
+
+    private static String message(HistoryEntry entry) {
+        return entry.attributes().isLate()
+                ? ("(may have restored a deleted key) " + entry.message()).strip()
+                : entry.message();
     }
 
     private static String author(HistoryEntry entry) {

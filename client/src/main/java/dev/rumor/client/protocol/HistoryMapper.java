@@ -53,6 +53,7 @@ public final class HistoryMapper {
                     .setValue(ProtobufMapper.toProtobuf(entry.value()))
                     .setFlags(entry.attributes().flags())
                     .setRevert(entry.attributes().isRevert())
+                    .setLate(entry.attributes().isLate())
                     .setMessage(entry.message())
                     .setFollowsGap(entry.followsGap())
                     .setLost(entry.isLost());
@@ -72,7 +73,10 @@ public final class HistoryMapper {
         Author author = new Author(write.getAuthor(), write.getAuthorVerified());
         return new HistoryEntry(
                 ProtobufMapper.fromProtobuf(write.getValue()),
-                KeyAttributes.NONE.withFlags(write.getFlags()).withRevert(write.getRevert()),
+                KeyAttributes.NONE
+                        .withFlags(write.getFlags())
+                        .withRevert(write.getRevert())
+                        .withLate(write.getLate()),
                 write.hasAuthor() ? Optional.of(author) : Optional.empty(),
                 write.getMessage(),
                 write.getFollowsGap(),

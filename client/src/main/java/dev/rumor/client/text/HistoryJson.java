@@ -32,6 +32,9 @@ public final class HistoryJson {
         if (!entry.message().isEmpty()) {
             json.put("message", entry.message());
         }
+        if (entry.attributes().isLate()) {
+            json.put("late", true);
+        }
         if (entry.isLost()) {
             json.put("lost", true);
         }

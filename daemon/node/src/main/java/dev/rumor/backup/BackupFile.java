@@ -10,6 +10,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.BackupContent;
 import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a backup file with the memory for one block. Each failure is a [RumorException].
@@ -33,6 +35,8 @@ final class BackupFile {
     /// Receives the content in the order of the file. It counts only when [BackupFile#read] has returned.
     interface Visitor {
         default void header(Header header) {}
+
+        default void deletions(int index, Bucket bucket) {}
 
         default void entry(KeyEntry entry) {}
 
@@ -109,8 +113,12 @@ final class BackupFile {
         Block block = input.nextBlock();
         Header header = BackupFormat.decodeHeader(block.expect(BackupFormat.HEADER));
         visitor.header(header);
+        for (block = input.nextBlock(); block.kind() == BackupFormat.DELETIONS; block = input.nextBlock()) {
+            Map.Entry<Integer, Bucket> bucket = BackupFormat.decodeBucket(block.content());
+            visitor.deletions(bucket.getKey(), bucket.getValue());
+        }
         String previous = "";
-        for (block = input.nextBlock(); block.kind() == BackupFormat.ENTRY; block = input.nextBlock()) {
+        for (; block.kind() == BackupFormat.ENTRY; block = input.nextBlock()) {
             KeyEntry entry = BackupFormat.decodeEntry(block.content());
             require(entry.key().compareTo(previous) > 0, "its keys are not sorted");
             previous = entry.key();
@@ -217,7 +225,7 @@ final class BackupFile {
                             + " bytes, and the limit is " + Quantity.number(BackupFormat.MAX_BLOCK_BYTES));
                 }
                 byte[] content = read((int) length);
-                if (kind % 2 == 1) {
+                if (kind % 2 == 1 || kind == BackupFormat.DELETIONS) {
                     steps.advance(1, 0);
                     return new Block(kind, content);
                 }

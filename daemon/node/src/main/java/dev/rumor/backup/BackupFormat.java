@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.rumor.client.BackupSummary;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Format;
@@ -20,13 +23,14 @@ import dev.rumor.state.map.MapProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /// Defines every byte of a backup file:
 ///
 /// ```
-/// file  = "RUMORBAK" version:1 HEADER ENTRY* WRITE* END sha256:32
+/// file  = "RUMORBAK" version:1 HEADER DELETIONS* ENTRY* WRITE* END sha256:32
 /// block = kind:1 length:4 content
 /// ```
 ///
@@ -48,6 +52,7 @@ final class BackupFormat {
 
     // The kinds of blocks, in their order in the file.
     static final int HEADER = 1;
+    static final int DELETIONS = 2;
     static final int ENTRY = 3;
     static final int WRITE = 5;
     static final int END = 7;
@@ -57,6 +62,7 @@ final class BackupFormat {
     private static final int OF_ROLLOUT = 2;
     private static final int UNKNOWN_END = 4;
     private static final int REPEATED_PAST = 8;
+    private static final int LATE = 16;
 
     private static final List<Revision.Past> PASTS =
             List.of(Revision.Past.UNKNOWN, Revision.Past.REPLACED, Revision.Past.CREATED, Revision.Past.REMOVED);
@@ -106,7 +112,9 @@ final class BackupFormat {
                 .number(progress.origins().size());
         progress.origins().forEach((origin, each) -> block.origin(origin).progress(each));
         block.number(progress.removedTimestamp());
-        return progress.lost().encode(progress.forgotten().encode(block));
+        progress.lost().encode(progress.forgotten().encode(block));
+        // Release 0.4 skips both the horizon and the deletions.
+        return progress.hasDeletions() ? progress.horizon().encode(block) : block;
     }
 
     static Header decodeHeader(byte[] content) throws InvalidStateException {
@@ -121,7 +129,20 @@ final class BackupFormat {
         }
         MapProgress progress =
                 new MapProgress(origins, block.timestamp(), ForgottenOrigins.decode(block), LostRecords.decode(block));
-        return new Header(node, millis, outOfContact, progress);
+        return new Header(
+                node, millis, outOfContact, block.hasMore() ? progress.with(Horizon.decode(block)) : progress);
+    }
+
+    // --- DELETIONS
+
+    static Encoder encode(int index, Bucket bucket) {
+        return new Encoder().number(index).bytes(bucket.bytes());
+    }
+
+    static Map.Entry<Integer, Bucket> decodeBucket(byte[] content) throws InvalidStateException {
+        Decoder block = new Decoder(content);
+        int index = (int) block.number("index of a bucket", Deletions.BUCKETS - 1);
+        return Map.entry(index, Bucket.decode(index, block.bytes()));
     }
 
     // --- ENTRY
@@ -141,6 +162,7 @@ final class BackupFormat {
         Revision revision = write.revision();
         int bits = (revision.value() == OldValue.None.DELETED ? DELETION : 0)
                 | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
+                | (revision.isLate() ? LATE : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         return new Encoder()
@@ -176,7 +198,9 @@ final class BackupFormat {
                         (bits & OF_ROLLOUT) != 0,
                         decodePast(block, bits),
                         block.timestamp(),
-                        (bits & UNKNOWN_END) != 0));
+                        (bits & UNKNOWN_END) != 0,
+                        false,
+                        (bits & LATE) != 0));
     }
 
     private static Revision.Past decodePast(Decoder block, long bits) throws InvalidStateException {

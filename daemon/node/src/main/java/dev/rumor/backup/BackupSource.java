@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
@@ -15,7 +16,9 @@ import dev.rumor.state.rollout.RolloutProgress;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -41,6 +44,9 @@ public final class BackupSource implements AutoCloseable {
     /// Returns the same entries until [#close]. No other field may refer to them.
     private final Iterator<Entries> snapshot;
 
+    /// The deletions that the file still lacks.
+    private final NavigableMap<Integer, Bucket> buckets;
+
     private volatile boolean isClosed;
 
     /// Null after the last entry.
@@ -58,6 +64,7 @@ public final class BackupSource implements AutoCloseable {
         this.keys = keys;
         this.loop = loop;
         this.progress = keys.map().progress();
+        this.buckets = new TreeMap<>(keys.map().deletions().buckets());
         this.file = new BackupEncoder(
                 new BackupFormat.Header(node, System.currentTimeMillis(), keys.outOfContact(), progress));
         this.purgedRollouts = keys.rollouts().list().stream()
@@ -118,6 +125,13 @@ public final class BackupSource implements AutoCloseable {
     }
 
     private BackupPart copyEntries(String from) {
+        while (!buckets.isEmpty()) {
+            if (file.partBytes() >= PART_BYTES) {
+                return file.takePart();
+            }
+            Map.Entry<Integer, Bucket> next = buckets.pollFirstEntry();
+            file.block(BackupFormat.DELETIONS, BackupFormat.encode(next.getKey(), next.getValue()));
+        }
         for (Iterator<KeyEntry> rest = entries().stream("", from).iterator(); rest.hasNext(); ) {
             KeyEntry entry = rest.next();
             if (file.partBytes() >= PART_BYTES) {

@@ -102,6 +102,6 @@ record HistoryCopy(Entries entries, MapProgress progress) {
 
     /// The restored node derives such a write from its entry again.
     private static boolean isOnlyFromMap(Revision write) {
-        return write.past() == Revision.Past.UNKNOWN && !write.hasUnknownEnd();
+        return write.past() == Revision.Past.UNKNOWN && !write.hasUnknownEnd() && !write.isLate();
     }
 }

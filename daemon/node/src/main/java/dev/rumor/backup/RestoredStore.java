@@ -8,6 +8,9 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.StoredDeletions;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
@@ -66,6 +69,8 @@ final class RestoredStore implements BackupFile.Visitor {
     /// The entries that can end a rollout. An abort can replace a tombstone among them.
     private final Map<String, KeyEntry> ends = new TreeMap<>();
 
+    private final Map<Integer, Bucket> buckets = new TreeMap<>();
+
     private MapProgress applied = StoredMap.Head.EMPTY.progress();
     private HistoryBatch batch = new HistoryBatch(UNLIMITED.values());
     private ClusterVersion needed = ClusterVersion.V0_2;
@@ -92,6 +97,11 @@ final class RestoredStore implements BackupFile.Visitor {
                 rows, ClusterNotes.NONE.with(ClusterNotes.Synchronised.RESTORED).encode(), 0);
         applied = header.progress();
         positions.advance(applied);
+    }
+
+    @Override
+    public void deletions(int index, Bucket bucket) {
+        buckets.put(index, bucket);
     }
 
     @Override
@@ -150,6 +160,8 @@ final class RestoredStore implements BackupFile.Visitor {
         if (positions.hasLostRecords() || !applied.forgotten().isEmpty()) {
             needed = needed.max(Format.TAGGED.clusterVersion);
         }
+        new StoredDeletions(rows)
+                .write(Deletions.NONE.replacing(buckets), buckets.keySet(), applied.removedTimestamp());
         entries.finish(head());
         commitHistory(horizonMillis);
         if (entries.read(any -> {}).isEmpty()) {

@@ -115,10 +115,13 @@ final class ClusterFindings {
     /// A member speaks only for itself, except that it cannot notice its own flapping.
     private void addAnswers() {
         Map<String, Finding> flapping = new TreeMap<>();
+        Set<String> shared = new TreeSet<>();
         answers.forEach((name, stated) -> {
             for (Finding each : stated) {
                 if (each.member().equals(name)) {
-                    findings.add(each);
+                    if (!DeletionFindings.isShared(each) || shared.add(each.message())) {
+                        findings.add(each);
+                    }
                 } else if (each.kind().equals("flapping") && members.containsKey(each.member())) {
                     flapping.putIfAbsent(each.member(), each);
                 }

@@ -51,6 +51,7 @@ public final class Doctor {
     private @Nullable Examination running;
     private @Nullable DoctorReport last;
     private long lastNanos;
+    private volatile double rememberedSeconds = Double.NaN;
 
     public Doctor(Host host, KeyValues keys, Optional<NodeSecurity> security, Optional<Path> dataDir, Logger log) {
         this.host = host;
@@ -88,10 +89,16 @@ public final class Doctor {
         return fileChecks.count();
     }
 
+    /// For how many seconds the node remembers deletions, or NaN. Any thread can call this method.
+    public double deletionsRemembered() {
+        return rememberedSeconds;
+    }
+
     /// Call this method every few seconds. Returns the state that it has used.
     public NodeState observe() {
         NodeState state = host.state().get();
         overdue.observe(state, System.nanoTime());
+        rememberedSeconds = own.keys().deletionWarnings().remembered().toSeconds();
         return state;
     }
 

@@ -54,6 +54,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
         Stream.of(disk, recordLog(state), undecodable(), silentSeeds(state), security.flatMap(this::certificate))
                 .flatMap(Optional::stream)
                 .forEach(findings::add);
+        findings.addAll(DeletionFindings.of(name, keys.deletionWarnings()));
         // A faulty disk also explains why its files could not be checked.
         ofHost.stream()
                 .filter(each -> disk.isEmpty() || !List.of("disk", "unknown").contains(each.kind()))

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/// Creates the lines of the setting `log-changes`. They never contain a value.
+/// Creates the lines of the setting `log-changes`, and those of late writes. They never contain a value.
 public final class ChangeLines {
 
     /// The end of each log at the start. The node applies these records again.
@@ -52,6 +52,10 @@ public final class ChangeLines {
                 log.info("change: {} key={}{}", action, quote(change.key()), end);
             }
         }
+    }
+
+    public static void log(ReplicaEffect.LateWrite late, Logger log) {
+        log.warn("a late write may have restored a deleted key: key={} id={}", quote(late.key()), late.id());
     }
 
     /// A text can end neither its field nor its line.

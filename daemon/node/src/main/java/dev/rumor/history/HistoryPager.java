@@ -141,7 +141,10 @@ public final class HistoryPager {
                         Instant.ofEpochMilli(write.millis()),
                         expires,
                         write.lifetime().isWhileUp()),
-                KeyAttributes.NONE.withFlags(write.flags()).withRevert(found.isRevert()),
+                KeyAttributes.NONE
+                        .withFlags(write.flags())
+                        .withRevert(found.isRevert())
+                        .withLate(write.isLate()),
                 new Authorship(write.author(), "").author(),
                 write.message(),
                 found.followsGap(),

@@ -37,7 +37,8 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}
 
     /// Precedes [#started]. Any thread can ask for the numbers, which are NaN while they are unknown.
-    default void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {}
+    default void doctorOpened(
+            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {}
 
     /// The addresses of front ends, which may trust connections from this host. The node asks before it runs any
     /// health check, and forbids checks to connect to them.

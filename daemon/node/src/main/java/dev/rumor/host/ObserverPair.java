@@ -37,9 +37,10 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     }
 
     @Override
-    public void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {
-        first.doctorOpened(failingWatchers, invalidFiles);
-        second.doctorOpened(failingWatchers, invalidFiles);
+    public void doctorOpened(
+            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
+        first.doctorOpened(failingWatchers, invalidFiles, deletionsRemembered);
+        second.doctorOpened(failingWatchers, invalidFiles, deletionsRemembered);
     }
 
     @Override

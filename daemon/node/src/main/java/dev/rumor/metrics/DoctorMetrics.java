@@ -3,11 +3,12 @@ package dev.rumor.metrics;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Gauges for the findings about watchers and files. Their value is NaN while it is unknown.
+/// Gauges for the findings about watchers, files and deletions. Their value is NaN while it is unknown.
 @NullMarked
 final class DoctorMetrics {
     private volatile DoubleSupplier watchers = () -> Double.NaN;
     private volatile DoubleSupplier files = () -> Double.NaN;
+    private volatile DoubleSupplier deletions = () -> Double.NaN;
 
     DoctorMetrics(MeterFactory meters) {
         meters.gauge(
@@ -20,11 +21,17 @@ final class DoctorMetrics {
                 "",
                 "Files that this node ignores, or that would stop its next start.",
                 () -> files.getAsDouble());
+        meters.gauge(
+                "deletions.remembered",
+                "seconds",
+                "Time for which the limit lets this node remember deleted keys, up to 30 days.",
+                () -> deletions.getAsDouble());
     }
 
-    void setSources(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {
+    void setSources(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
         watchers = failingWatchers;
         files = invalidFiles;
+        deletions = deletionsRemembered;
         invalidFiles.getAsDouble(); // starts the check whose result the first scrape shows
     }
 }

@@ -19,7 +19,7 @@ final class KeyMetrics {
         this.meters = meters;
         add("keys", "", "Keys on this node, without deleted ones.", Keys::count);
         add("keys.limit", "", "Maximum number of keys (--max-keys).", Keys::maxCount);
-        add("keys.size", "bytes", "Size of all keys and values, including remembered deletions.", Keys::bytes);
+        add("keys.size", "bytes", "Size of all keys and values, including recently deleted keys.", Keys::bytes);
         add("keys.size.limit", "bytes", "Maximum size of all keys and values (--max-keys-bytes).", Keys::maxBytes);
         add("keys.memory", "bytes", "Heap that the keys occupy.", Keys::memory);
         add("keys.memory.limit", "bytes", "Capacity that limits the writes of this node.", Keys::capacity);

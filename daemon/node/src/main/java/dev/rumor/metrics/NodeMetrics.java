@@ -109,8 +109,9 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     }
 
     @Override
-    public void doctorOpened(DoubleSupplier failingWatchers, DoubleSupplier invalidFiles) {
-        doctor.setSources(failingWatchers, invalidFiles);
+    public void doctorOpened(
+            DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
+        doctor.setSources(failingWatchers, invalidFiles, deletionsRemembered);
     }
 
     @Override

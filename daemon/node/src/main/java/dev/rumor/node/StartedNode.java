@@ -75,7 +75,7 @@ final class StartedNode {
         observer.catalogOpened(session.services()::current);
         observer.rolloutsOpened(host.api()::rolloutCounts);
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
-        observer.doctorOpened(host::failingWatchers, host::invalidFiles);
+        observer.doctorOpened(host::failingWatchers, host::invalidFiles, host::deletionsRemembered);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),

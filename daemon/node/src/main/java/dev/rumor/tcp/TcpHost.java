@@ -426,6 +426,10 @@ public final class TcpHost implements NodeLoop {
         return doctor.failingWatchers();
     }
 
+    public double deletionsRemembered() {
+        return doctor.deletionsRemembered();
+    }
+
     /// See [Doctor#invalidFiles].
     public double invalidFiles() {
         return doctor.invalidFiles();

@@ -214,6 +214,10 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
             case ReplicaEffect.Save(Commit commit) -> storage.add(commit);
             case ReplicaEffect.Trim(Effect.Trim trim) -> process.store().write(trim);
             case ReplicaEffect.Warn warn -> simulation.observers().faultInjected(host + ": " + warn.text());
+            case ReplicaEffect.LateWrite(var id, String key) ->
+                simulation
+                        .observers()
+                        .faultInjected(host + ": the write " + id + " may have restored the deleted key '" + key + "'");
             case ReplicaEffect.Cleared _, ReplicaEffect.Applied _ -> {}
         }
     }

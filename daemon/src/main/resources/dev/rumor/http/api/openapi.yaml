@@ -1979,6 +1979,7 @@ components:
         author_verified: { description: Whether `author` is the name of a token or certificate., type: boolean }
         message: { type: string }
         lost: { description: A node that had not received this write has replaced its value., const: true }
+        late: { description: The write may have restored a key whose deletion the node had forgotten., const: true }
         follows_gap: { description: The node may lack writes of this key directly before this one., const: true }
       additionalProperties: false
     Reverted:
@@ -2141,7 +2142,7 @@ components:
                 type: string
                 description: >-
                   absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
-                  secret_file, file, watcher or unknown. Later releases can add kinds.
+                  secret_file, file, watcher, late_write, deletions or unknown. Later releases can add kinds.
               member: { $ref: "#/components/schemas/Name" }
               message: { type: string }
               remedy: { type: string }

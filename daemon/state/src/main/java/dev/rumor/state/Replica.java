@@ -26,6 +26,7 @@ import dev.rumor.state.cluster.CatchUp;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.cluster.ClusterNotes;
 import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.cluster.DeletionWarnings;
 import dev.rumor.state.cluster.Members;
 import dev.rumor.state.cluster.MemoryShortage;
 import dev.rumor.state.cluster.Retirement;
@@ -79,6 +80,7 @@ public final class Replica {
     private final CatchUp catchUp;
     private final TrimHandover handover;
     private final RolloutEngine rollouts;
+    private final DeletionWarnings warnings;
 
     /// The changes of the map during the current event.
     private List<StateEvent> changes = new ArrayList<>();
@@ -113,6 +115,7 @@ public final class Replica {
         handover = new TrimHandover(context, follower, commits, shortage);
         catchUp = new CatchUp(context, follower, commits, contact, shortage, handover);
         rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
+        warnings = new DeletionWarnings(context, clock::millis, notes.warnings());
     }
 
     // --- questions
@@ -127,6 +130,10 @@ public final class Replica {
 
     public RolloutEngine rollouts() {
         return rollouts;
+    }
+
+    public DeletionWarnings deletionWarnings() {
+        return warnings;
     }
 
     public Contact contact() {
@@ -240,6 +247,7 @@ public final class Replica {
             case ReplicaEvent.Signal signal -> signalled(signal);
         }
         handover.proceed();
+        updateFilling();
         if (commits.isDue()) {
             commit(false);
         }
@@ -249,6 +257,15 @@ public final class Replica {
             changes = new ArrayList<>();
         }
         return context.takeEffects();
+    }
+
+    /// Follows the event, because the last part of a copy changes the phase before its entries are published.
+    private void updateFilling() {
+        if (phase().isUnloaded() || contact.isWaiting()) {
+            warnings.startFilling();
+        } else if (warnings.isFilling() && phase() == Phase.SERVING && follower.isCaughtUp(false)) {
+            warnings.finishFilling();
+        }
     }
 
     private void signalled(ReplicaEvent.Signal signal) {
@@ -273,7 +290,7 @@ public final class Replica {
     }
 
     private void commit(boolean isFinal) {
-        ClusterNotes notes = contact.savedNotes().withUnread(follower.unread());
+        ClusterNotes notes = contact.savedNotes().withUnread(follower.unread()).with(warnings.saved());
         commits.begin(new Commit.Notes(notes.encode(), rollouts.encodeNotes(), isFinal));
     }
 
@@ -408,9 +425,7 @@ public final class Replica {
     /// @param areRecorded see [HistoryRecorder#changed]
     private void publish(List<StateEvent> events, boolean areRecorded) {
         records.finishApplied();
-        map.takeLateWrites()
-                .forEach(late -> context.warn(
-                        "the write " + late.id() + " may have restored the deleted key '" + late.key() + "'"));
+        warnings.reportLateWrites();
         clock.mapChanged();
         if (!events.isEmpty()) {
             if (events.stream().anyMatch(Retirement::changesChain)) {
@@ -469,6 +484,7 @@ public final class Replica {
         } else if (context.may(Action.MAINTAIN)) {
             tombstones.update(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS));
         }
+        warnings.update();
         commits.update();
     }
 

@@ -46,6 +46,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
         }
     };
     public final List<Effect.Trim> trims = new ArrayList<>();
+    public final List<String> lateKeys = new ArrayList<>();
     public Replica replica;
     public StoredKeys keys;
     public boolean isDiskFull;
@@ -154,6 +155,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
             case ReplicaEffect.Warn(var kind, String text)
             when kind == ReplicaEffect.Warn.Kind.COPY_REFUSED -> copyRefused(text);
             case ReplicaEffect.Warn warn -> warn(warn.text());
+            case ReplicaEffect.LateWrite late -> lateKeys.add(late.key());
             case ReplicaEffect.Save(Commit commit) -> {
                 commits.add(commit);
                 finishCommits();

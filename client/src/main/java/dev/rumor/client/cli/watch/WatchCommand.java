@@ -198,9 +198,13 @@ public final class WatchCommand implements Callable<Integer> {
     private void printConflict(KeyEvent.Conflict conflict) {
         KeyValue winner = conflict.winner();
         KeyValue lost = conflict.lost();
-        stdio.printError("conflict: " + TerminalText.escape(winner.key()) + " has the value " + valueText(winner)
-                + " from " + winner.id().node() + "; the value " + valueText(lost) + " from "
-                + lost.id().node() + " is lost");
+        // A node does not remember the record of an old deletion.
+        boolean isUnknown = winner.isDeleted() && winner.id().node().equals("unknown");
+        String state = isUnknown
+                ? " remains deleted"
+                : " has the value " + valueText(winner) + " from " + winner.id().node();
+        stdio.printError("conflict: " + TerminalText.escape(winner.key()) + state + "; the value " + valueText(lost)
+                + " from " + lost.id().node() + " is lost");
     }
 
     private static String text(KeyValue value) {

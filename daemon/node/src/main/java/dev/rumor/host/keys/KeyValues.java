@@ -29,6 +29,7 @@ import dev.rumor.schema.RuleSet;
 import dev.rumor.schema.ValidationQueue;
 import dev.rumor.state.Replica;
 import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.cluster.DeletionWarnings;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Entries;
@@ -246,6 +247,10 @@ public final class KeyValues implements KeyHealth {
     /// Whether the host should stop reading from its clients, so that their writes are not refused.
     public boolean isBehind() {
         return writer.isBehind();
+    }
+
+    public DeletionWarnings deletionWarnings() {
+        return replica.deletionWarnings();
     }
 
     public List<Origin> stalledOrigins() {

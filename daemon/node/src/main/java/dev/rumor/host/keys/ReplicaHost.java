@@ -242,6 +242,8 @@ final class ReplicaHost implements ReplicaInputs {
             // A blocked logger then delays the commits, and these limit the changes.
             case ReplicaEffect.Applied applied ->
                 storage.execute(() -> lines.log(applied, options.history().log()));
+            case ReplicaEffect.LateWrite late ->
+                storage.execute(() -> ChangeLines.log(late, options.history().log()));
             case ReplicaEffect.Save(Commit commit) -> save(commit);
             case ReplicaEffect.Trim(Effect.Trim trim) ->
                 store.trim(trim.removable(), trim.maxBytes(), trim.maxAgeMillis());

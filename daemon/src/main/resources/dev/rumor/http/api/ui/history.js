@@ -35,6 +35,7 @@ export function History({ read, isShown, showsKeys, action, every }) {
           </p>
           ${action(write, index)}
         </div>
+        ${write.late && html`<p class="warm small">This write arrived late, and may have restored a deleted key.</p>`}
         ${write.lost && html`
           <p class="lost notice bad">Lost in a conflict: ${next?.node ?? "another node"} replaced this write before it had received it.</p>`}
         ${isShown && (previous ? html`<${Diff} before=${previous} after=${write} />` : html`<${Value} content=${write} />`)}

@@ -38,6 +38,9 @@ public sealed interface ReplicaEffect {
     /// The map has applied this record, or had copied its changes before.
     record Applied(StateRecordId id, String topic, StateRecord record) implements ReplicaEffect {}
 
+    /// This write may have restored a deleted key. Unlike a [Warn], it must always reach the log.
+    record LateWrite(StateRecordId id, String key) implements ReplicaEffect {}
+
     /// Pass this commit to [StoredKeys#commit] after the earlier ones, and answer with its result.
     record Save(Commit commit) implements ReplicaEffect {}
 

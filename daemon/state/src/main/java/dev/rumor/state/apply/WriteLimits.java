@@ -161,8 +161,8 @@ public final class WriteLimits {
         }
         String member = (limit == ofMaxMemory ? tightest : smallest).getValue();
         return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the deletion "
-                + "of a key that does not exist; its limit is " + limit + " bytes; " + SOLUTION
-                + ", and start or remove the absent members";
+                + "of a key that does not exist; its limit is " + limit + " bytes; try again in a few seconds, or "
+                + SOLUTION + "; below the cluster version 0.5, also start or remove the absent members";
     }
 
     /// The record counts against the limits until [#finish], because clients can write faster than the disk.

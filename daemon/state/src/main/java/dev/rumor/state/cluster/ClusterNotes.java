@@ -35,11 +35,20 @@ public record ClusterNotes(
         SortedMap<Origin, Long> hidden,
         SortedSet<Origin> origins,
         SortedMap<Origin, Long> unread,
-        long leadEndMillis) {
+        long leadEndMillis,
+        DeletionWarnings.Saved warnings) {
 
     /// The notes of a directory from release 0.2.
-    public static final ClusterNotes NONE =
-            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>(), new TreeMap<>(), 0);
+    public static final ClusterNotes NONE = new ClusterNotes(
+            Synchronised.UNKNOWN,
+            0,
+            0,
+            0,
+            new TreeMap<>(),
+            new TreeSet<>(),
+            new TreeMap<>(),
+            0,
+            DeletionWarnings.Saved.NONE);
 
     /// See [Contact].
     public enum Synchronised {
@@ -57,7 +66,28 @@ public record ClusterNotes(
 
     public ClusterNotes with(Synchronised state) {
         return new ClusterNotes(
-                state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread, leadEndMillis);
+                state,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                unread,
+                leadEndMillis,
+                warnings);
+    }
+
+    public ClusterNotes with(DeletionWarnings.Saved next) {
+        return new ClusterNotes(
+                synchronised,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                unread,
+                leadEndMillis,
+                next);
     }
 
     public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
@@ -69,7 +99,8 @@ public record ClusterNotes(
                 hidden,
                 origins,
                 logs,
-                leadEndMillis);
+                leadEndMillis,
+                warnings);
     }
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
@@ -99,7 +130,8 @@ public record ClusterNotes(
                         notes.hidden(),
                         origins,
                         notes.unread(),
-                        notes.leadEndMillis())
+                        notes.leadEndMillis(),
+                        notes.warnings())
                 .encode();
         keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
         return new StoredKeys.Saved(
@@ -124,11 +156,15 @@ public record ClusterNotes(
         encodeNumbers(hidden, encoder);
         encoder.list(origins, encoder::origin);
         encoder.attributes(Attributes.NONE).fixed(reachedMillis);
-        if (!unread.isEmpty() || leadEndMillis != 0) { // earlier releases ignore further bytes
+        boolean hasWarnings = !warnings.equals(DeletionWarnings.Saved.NONE);
+        if (!unread.isEmpty() || leadEndMillis != 0 || hasWarnings) { // earlier releases ignore further bytes
             encodeNumbers(unread, encoder);
         }
-        if (leadEndMillis != 0) {
+        if (leadEndMillis != 0 || hasWarnings) {
             encoder.fixed(leadEndMillis);
+        }
+        if (hasWarnings) {
+            encoder.number(warnings.lateWrites()).fixed(warnings.lateMillis()).fixed(warnings.shortenedMillis());
         }
         return encoder.toBytes();
     }
@@ -150,6 +186,9 @@ public record ClusterNotes(
         long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
         SortedMap<Origin, Long> unread = decoder.hasMore() ? decodeNumbers(decoder) : new TreeMap<>();
         long leadEndMillis = decoder.hasMore() ? decoder.fixed() : 0;
+        DeletionWarnings.Saved warnings = decoder.hasMore()
+                ? new DeletionWarnings.Saved(decoder.number(), decoder.fixed(), decoder.fixed())
+                : DeletionWarnings.Saved.NONE;
         return new ClusterNotes(
                 synchronised,
                 contactMillis,
@@ -158,7 +197,8 @@ public record ClusterNotes(
                 hidden,
                 origins,
                 unread,
-                leadEndMillis);
+                leadEndMillis,
+                warnings);
     }
 
     private static SortedMap<Origin, Long> decodeNumbers(Decoder decoder) throws InvalidStateException {

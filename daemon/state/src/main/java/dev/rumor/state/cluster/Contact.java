@@ -342,7 +342,8 @@ public final class Contact {
                 members.hidden(),
                 returning.origins(),
                 ClusterNotes.NONE.unread(),
-                clock.leadEndMillis());
+                clock.leadEndMillis(),
+                DeletionWarnings.Saved.NONE);
     }
 
     private long save() {

@@ -30,6 +30,7 @@ public final class Bucket {
     private final byte[] bytes;
     private final int size;
     private final long newest;
+    private final long oldest;
     private final long hash;
 
     Bucket(List<Deletion> sorted) {
@@ -46,6 +47,7 @@ public final class Bucket {
         bytes = encoder.toBytes();
         size = sorted.size();
         newest = sorted.isEmpty() ? 0 : sorted.getFirst().timestamp();
+        oldest = sorted.isEmpty() ? 0 : sorted.getLast().timestamp();
         hash = sum;
     }
 
@@ -148,5 +150,9 @@ public final class Bucket {
 
     long newest() {
         return newest;
+    }
+
+    long oldest() {
+        return oldest;
     }
 }

@@ -82,6 +82,16 @@ public final class Deletions {
         return horizon;
     }
 
+    /// The part of [Horizon#deleted] that the limit explains, or 0. An older release raises the horizon without
+    /// filling a bucket.
+    public long droppedAtLimit() {
+        return buckets.headMap(OF_DELETED).values().stream()
+                .filter(bucket -> bucket.size() == Bucket.MAX_SIZE)
+                .mapToLong(bucket -> Math.min(bucket.oldest(), horizon.deleted()))
+                .max()
+                .orElse(0);
+    }
+
     /// The highest timestamp of a known or forgotten deletion, or 0.
     public long newest() {
         return newest;

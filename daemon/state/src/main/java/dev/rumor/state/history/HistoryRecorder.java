@@ -84,6 +84,13 @@ public final class HistoryRecorder {
         }
     }
 
+    /// See [StateMap#takeLateWrites].
+    public void markLate(KeyEntry write) {
+        if (values > 0) {
+            batch.add(write.key(), null, Revision.of(write).withLate(true));
+        }
+    }
+
     /// The map passes changes whose records this node may never read.
     public void recordsMissed() {
         horizon = Math.max(

@@ -25,6 +25,7 @@ final class HistoryRows {
     private static final int UNKNOWN_END = 8;
     private static final int REPEAT = 16;
     private static final int REPEATED_PAST = 32;
+    private static final int LATE = 64;
 
     // The lengths of values follow these two numbers.
     private static final int DELETED = 0;
@@ -116,6 +117,7 @@ final class HistoryRows {
         int bits = revision.storedPast().ordinal()
                 | (revision.past() == Revision.Past.REPEATED ? REPEATED_PAST : 0)
                 | (revision.isRepeat() ? REPEAT : 0)
+                | (revision.isLate() ? LATE : 0)
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
                 | (revision.hasUnknownEnd() ? UNKNOWN_END : 0);
         row.number(bits)
@@ -149,7 +151,8 @@ final class HistoryRows {
                                     : Revision.Past.values()[bits % OF_ROLLOUT],
                             row.number(),
                             (bits & UNKNOWN_END) != 0,
-                            (bits & REPEAT) != 0));
+                            (bits & REPEAT) != 0,
+                            (bits & LATE) != 0));
         }
         return revisions;
     }

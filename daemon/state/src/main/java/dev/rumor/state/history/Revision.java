@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// One write of a key.
 ///
 /// @param author `+` and a verified name, `?` and a stated name, or empty
-/// @param isOfRollout whether the write loses against each plain write that it has not seen
+/// @param isOfRollout whether the write loses against each plain write that it has not seen. A write that a node
+///     repeats with its original rank does so too
 /// @param earlier a timestamp whose meaning depends on `past`
 /// @param hasUnknownEnd whether a comparison has deleted the value. It does not name the writes that have followed
 /// @param isRepeat whether the revision before it is known to have the [same value][#hasSameValue]
+/// @param isLate whether the write may have restored a deleted key
 public record Revision(
         WriteVersion version,
         long millis,
@@ -28,7 +30,8 @@ public record Revision(
         Past past,
         long earlier,
         boolean hasUnknownEnd,
-        boolean isRepeat) {
+        boolean isRepeat,
+        boolean isLate) {
 
     /// An expiry and the time of its write come from two readings of a clock, so equal TTLs can differ slightly.
     private static final long TTL_TOLERANCE_MILLIS = 1_000;
@@ -72,6 +75,7 @@ public record Revision(
                 past,
                 earlier,
                 hasUnknownEnd,
+                false,
                 false);
     }
 
@@ -85,7 +89,7 @@ public record Revision(
                 flagsOf(change.attributes()),
                 authorOf(topic, ofRecord),
                 messageOf(ofRecord),
-                !change.attributes().rollout().isEmpty(),
+                change.attributes().rank() != null,
                 seen.isEmpty() ? Past.CREATED : Past.REPLACED,
                 seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
                 false);
@@ -100,7 +104,7 @@ public record Revision(
                 flagsOf(entry.attributes()),
                 authorOf("", entry.attributes()),
                 messageOf(entry.attributes()),
-                !entry.attributes().rollout().isEmpty(),
+                entry.attributes().rank() != null,
                 Past.UNKNOWN,
                 0,
                 false);
@@ -208,7 +212,8 @@ public record Revision(
                 informed.past,
                 informed.earlier,
                 hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion(),
-                isRepeat && (!isDeletion() || later.isDeletion()));
+                isRepeat && (!isDeletion() || later.isDeletion()),
+                isLate || later.isLate);
     }
 
     Revision withoutValue() {
@@ -232,6 +237,23 @@ public record Revision(
         return repeats == isRepeat ? this : with(value, past, earlier, repeats);
     }
 
+    public Revision withLate(boolean late) {
+        return new Revision(
+                version,
+                millis,
+                value,
+                lifetime,
+                flags,
+                author,
+                message,
+                isOfRollout,
+                past,
+                earlier,
+                hasUnknownEnd,
+                isRepeat,
+                late);
+    }
+
     private Revision with(OldValue newValue, Past newPast, long newEarlier, boolean repeats) {
         return new Revision(
                 version,
@@ -245,7 +267,8 @@ public record Revision(
                 newPast,
                 newEarlier,
                 hasUnknownEnd,
-                repeats);
+                repeats,
+                isLate);
     }
 
     /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing

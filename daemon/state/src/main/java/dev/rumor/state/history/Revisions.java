@@ -46,7 +46,8 @@ record Revisions(String key, List<Revision> all) {
         long changes = 1 + all.stream().skip(1).filter(each -> !each.isRepeat()).count();
         long oldest = all.isEmpty() || changes < limit ? 0 : all.getFirst().timestamp();
         unsaved.all.forEach(this::add);
-        keepNewest((int) all.stream().filter(each -> each.timestamp() >= oldest).count());
+        keepNewestAndRestored(
+                (int) all.stream().filter(each -> each.timestamp() >= oldest).count());
     }
 
     /// Keeps this many changes, and all repeats among this many writes. Returns the freed memory.
@@ -60,8 +61,23 @@ record Revisions(String key, List<Revision> all) {
         for (int changes = 0; first > 0 && changes < count; first--) {
             changes += all.get(first - 1).isRepeat() ? 0 : 1;
         }
-        keepNewest(all.size() - first);
+        keepNewestAndRestored(all.size() - first);
         return before - memory();
+    }
+
+    /// A late write can be the current value of a deleted key, although all other revisions are newer.
+    private void keepNewestAndRestored(int count) {
+        int late = all.size() - 1;
+        while (late >= 0 && !all.get(late).isLate()) {
+            late--;
+        }
+        boolean isDropped = count > 0 && late >= 0 && late < all.size() - count;
+        Revision restored = isDropped && all.getLast().isDeletion() ? all.get(late) : null;
+        keepNewest(count);
+        if (restored != null) {
+            all.set(0, all.getFirst().withRepeat(false));
+            all.addFirst(restored.asOldest().withRepeat(false));
+        }
     }
 
     void keepNewest(int count) {

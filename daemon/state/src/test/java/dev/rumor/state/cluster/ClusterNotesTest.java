@@ -27,7 +27,8 @@ class ClusterNotesTest {
                 new TreeMap<>(Map.of(new Origin("b", 7), 9L)),
                 new TreeSet<>(Set.of(new Origin("a", 5))),
                 new TreeMap<>(),
-                0);
+                0,
+                DeletionWarnings.Saved.NONE);
     }
 
     private static ClusterNotes decode(String hex) throws InvalidStateException {
@@ -62,5 +63,13 @@ class ClusterNotesTest {
     @Test
     void an_incomplete_time_is_invalid() {
         assertThatThrownBy(() -> decode(WITHOUT_TAIL + "d007")).isInstanceOf(InvalidStateException.class);
+    }
+
+    @Test
+    void the_warnings_about_deletions_follow_the_end_of_the_lead() throws InvalidStateException {
+        ClusterNotes notes = notes(2_000).with(new DeletionWarnings.Saved(1, 2, 3));
+        String hex = WITH_TAIL + "000000000000000000" + "0102000000000000000300000000000000";
+        assertThat(HexFormat.of().formatHex(notes.encode())).isEqualTo(hex);
+        assertThat(decode(hex)).isEqualTo(notes);
     }
 }
