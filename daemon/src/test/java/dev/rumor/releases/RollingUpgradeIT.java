@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Release.NEEDS_EARLIER)
 class RollingUpgradeIT {
 
-    /// How long a current daemon remembers a deleted key. A daemon of 0.2 may forget it at once.
+    /// How long a current daemon keeps a tombstone. A daemon of 0.2 may remove it at once.
     private static final Duration REMEMBERS_DELETIONS = Duration.ofMinutes(1);
 
     private final Map<Host, List<Writer>> writers = new HashMap<>();
@@ -46,11 +47,13 @@ class RollingUpgradeIT {
     @TempDir
     private Path directory;
 
-    private void startCluster(String version) throws IOException {
+    private void startCluster(String version, String... options) throws IOException {
         old = Release.of(version);
         cluster = new SecuredCluster(directory, old);
         hosts = Stream.of("n1", "n2", "n3", "n4", "n5").map(cluster::addHost).toList();
-        hosts.forEach(host -> host.start(old, "--seeds", Host.addresses(hosts)));
+        String[] all = Stream.concat(Stream.of("--seeds", Host.addresses(hosts)), Stream.of(options))
+                .toArray(String[]::new);
+        hosts.forEach(host -> host.start(old, all));
         hosts.forEach(Host::awaitReady);
         cluster.awaitMembers(hosts);
     }
@@ -84,6 +87,47 @@ class RollingUpgradeIT {
         upgradeWithOneDowngrade();
     }
 
+    /// The keys fill half of their limit, so each daemon removes its tombstones as early as it may.
+    @Test
+    void keysThatAreDeletedDuringAnUpgradeFrom04StayDeleted() throws IOException {
+        String limit = "--max-keys=12";
+        startCluster("0.4", limit);
+        cluster.awaitVersion(hosts, "0.4", List.of());
+        Map<String, String> expected = new TreeMap<>();
+        hosts.forEach(host -> expected.put(host.name(), "deleted while this host is stopped"));
+        IntStream.range(0, 6).forEach(k -> expected.put("kept/" + k, "value"));
+        cluster.use(old, hosts.getFirst(), client -> expected.forEach(client::set));
+        awaitKeys(expected);
+
+        for (Host host : hosts) {
+            host.daemon().stop();
+            cluster.use(old, without(host).getLast(), client -> client.delete(host.name()));
+            expected.remove(host.name());
+            host.start(CURRENT, "--seeds", Host.addresses(hosts), limit);
+            host.awaitReady();
+            cluster.awaitMembers(hosts);
+            awaitKeys(expected);
+        }
+
+        cluster.awaitVersion(hosts, Release.CURRENT_CLUSTER_VERSION, List.of());
+        awaitKeys(expected);
+        assertNoWarningAboutDeletions();
+    }
+
+    private void awaitKeys(Map<String, String> expected) {
+        hosts.forEach(host -> await("the keys of " + host)
+                .untilAsserted(() ->
+                        assertThat(cluster.query(old, host, JavaClient::keys)).isEqualTo(expected)));
+    }
+
+    private void assertNoWarningAboutDeletions() {
+        assertThat(cluster.getJson(hosts.getFirst(), "/v1/doctor")
+                        .get("findings")
+                        .valueStream())
+                .map(finding -> finding.get("kind").asString())
+                .doesNotContain("late_write", "deletions");
+    }
+
     private void upgradeWithOneDowngrade() {
         startClients();
 
@@ -110,6 +154,7 @@ class RollingUpgradeIT {
         allWriters().forEach(Writer::assertNoFailure);
         assertAllHaveTheKeys();
         assertAllHaveTheRecords();
+        assertNoWarningAboutDeletions();
     }
 
     private void startClients() {

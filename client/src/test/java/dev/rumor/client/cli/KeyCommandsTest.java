@@ -77,6 +77,13 @@ class KeyCommandsTest {
     }
 
     @Test
+    void watchNamesNoNodeForAnOldDeletion() {
+        keys.onWatch(events -> events.send(new KeyEvent.Conflict(value("n1", "old"), value("unknown", null))));
+        assertThat(Cli.run(daemon, "", "watch").err())
+                .isEqualTo("rumor: conflict: flags/a remains deleted; the value old from n1 is lost\n");
+    }
+
+    @Test
     void watchReportsALostValue() {
         keys.onWatch(events -> events.send(new KeyEvent.Conflict(value("n1", null), value("n2", "right"))));
         assertThat(Cli.run(daemon, "", "watch"))

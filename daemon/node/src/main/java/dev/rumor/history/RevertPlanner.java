@@ -223,7 +223,8 @@ public final class RevertPlanner {
             boolean contradicts = earlier.millis() > Math.max(millis, kept.millis() + MAX_SKEW_MILLIS);
             // A rollout can lose against an older write, and a time in the future proves nothing.
             if (contradicts && !earlier.isOfRollout() && earlier.millis() <= latestMillis) {
-                String problem = "but follows a write of " + time(earlier) + "; revert the key to an id";
+                String problem = "but follows a write of " + time(earlier)
+                        + (kept.isLate() ? "; delete the key, or revert it to an id" : "; revert the key to an id");
                 throw new WrongClockException(key.key(), kept, problem);
             }
         }
@@ -233,8 +234,11 @@ public final class RevertPlanner {
         private static final long serialVersionUID = 1;
 
         WrongClockException(String key, Revision write, String problem) {
-            super("the clocks of the members disagree: the write "
-                    + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
+            super((write.isLate()
+                            ? "a late write may have restored a deleted key"
+                            : "the clocks of the members disagree")
+                    + ": the write " + write.version().id() + " of '" + key + "' has the time " + time(write) + ", "
+                    + problem);
         }
     }
 

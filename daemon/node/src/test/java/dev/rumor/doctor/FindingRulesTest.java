@@ -20,6 +20,7 @@ import dev.rumor.wire.questions.DoctorCodec.Overdue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +59,18 @@ class FindingRulesTest {
         clocks.add("b", 6_000, 2_000);
 
         assertThat(clocks.findings()).isEmpty();
+    }
+
+    @Test
+    void equalFindingsAboutDeletionsAppearOnce() {
+        Map<String, List<Finding>> answers = new TreeMap<>();
+        Map.of("a", "1 write", "b", "1 write", "c", "2 writes")
+                .forEach((name, text) ->
+                        answers.put(name, List.of(new Finding(Severity.WARNING, "late_write", name, text, ""))));
+        List<MemberStatus> members =
+                answers.keySet().stream().map(name -> present(name, "0.4.0")).toList();
+
+        assertThat(findings(state(members, List.of()), answers)).containsExactly("late_write a", "late_write c");
     }
 
     @Test

@@ -11,11 +11,13 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
@@ -127,6 +129,15 @@ public final class HistoryHost implements AutoCloseable {
         timestamp = newest;
     }
 
+    /// A member that was cut off writes this value again, with its original rank.
+    void repeat(long millis, KeyEntry entry) {
+        Attributes ranked = Attributes.NONE.withRank(Rank.of(entry));
+        append(
+                new Origin("n2", 2),
+                millis,
+                new Change(entry.key(), entry.value(), entry.lifetime(), entry.writes(), ranked));
+    }
+
     private void append(Origin origin, long millis, Change change) {
         long clock = millis << Run.CLOCK_COUNTER_BITS;
         timestamp = Math.max(timestamp + 1, clock);
@@ -143,6 +154,7 @@ public final class HistoryHost implements AutoCloseable {
         LoggedRecord logged = new LoggedRecord(next.id().number(), next.clock(), new byte[0], "", "");
         history.applying(next.id(), logged, next.record());
         history.changed(map.apply(next.id(), next.clock(), next.record()), true);
+        map.takeLateWrites().forEach(history::markLate);
         if (history.memory() > maxBytes / 4) {
             commit();
         }

@@ -9,10 +9,9 @@
 /// if its own clock is wrong. Each write also contains the [Writes] that its node had received. If a write replaces
 /// another one that is not among them, watchers get a [StateEvent.Conflict].
 ///
-/// **Deleted keys** leave a tombstone, because an older write can still arrive. The timestamps of an origin only
-/// increase, and its records arrive in order. When a later timestamp has arrived from every member, the older
-/// writes have arrived too, and [TombstoneRetention] can remove the tombstone. Members that do not write anything
-/// announce a timestamp in a record without changes, but only while there are tombstones.
+/// **Deleted keys** leave a tombstone, because an older write can still arrive. [TombstoneRetention] later replaces it
+/// with one of the [dev.rumor.state.deletions.Deletions], which still wins against older writes. Their number is
+/// limited, and [DeletionWarnings] reports each write that is older than a forgotten one.
 ///
 /// **Lifetimes** are evaluated by each node, and never change a version. A value that has expired becomes a
 /// tombstone, so an older value cannot return.
