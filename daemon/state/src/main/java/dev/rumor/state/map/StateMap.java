@@ -57,6 +57,7 @@ public final class StateMap implements CopyTarget {
     private final Conflicts conflicts = new Conflicts(lifetimes);
 
     private final UnloggedChanges unlogged;
+    private final AbsenceRules absences;
 
     private RetiredOrigins retired = RetiredOrigins.NONE;
 
@@ -88,12 +89,14 @@ public final class StateMap implements CopyTarget {
 
     public StateMap() {
         unlogged = new UnloggedChanges();
+        absences = new AbsenceRules(this, progress, lifetimes, unlogged);
     }
 
     /// @param saved the state before a restart
     public StateMap(Snapshot saved) {
         entries.set(saved.entries());
         unlogged = saved.unlogged().copy();
+        absences = new AbsenceRules(this, progress, lifetimes, unlogged);
         MapProgress applied = saved.progress();
         for (KeyEntry entry : saved.entries().list("")) {
             index.replace(null, entry);
@@ -186,83 +189,9 @@ public final class StateMap implements CopyTarget {
     /// The changes that the map lacks, although their record counts as applied.
     public StateRecord missingPart(StateRecordId id, StateRecord record) {
         List<Change> missing = record.changes().stream()
-                .filter(change -> lacks(entry(id, 0, record, change)))
+                .filter(change -> absences.lacks(entry(id, 0, record, change)))
                 .toList();
         return new StateRecord(record.timestamp(), missing, record.attributes());
-    }
-
-    private boolean lacks(KeyEntry written) {
-        WriteVersion write = written.version();
-        KeyEntry known = find(written.key());
-        if (deletionOf(written) != null) {
-            return known != null && !known.isTombstone() && written.compareOrder(known) > 0;
-        }
-        if (isAtMostOlderTombstone(known, written)) {
-            return !mayHaveForgotten(written) || lifetimes.isReturning(written) || isAfterProgress(written);
-        }
-        if (known.version().isSameWrite(write)) {
-            return known.isTombstone() && lifetimes.isReturning(written);
-        }
-        return written.compareOrder(known) > 0 || known.writes().lacks(write);
-    }
-
-    /// The timestamps of an origin rise. If the applied number covers a write with a higher one, that number comes
-    /// from another continuation of the log, even if no member has that continuation any more.
-    private boolean isAfterProgress(KeyEntry written) {
-        OriginProgress applied = progress.of(written.writer());
-        return written.id().number() <= applied.number()
-                && applied.timestamp() > 0
-                && written.timestamp() > applied.timestamp();
-    }
-
-    /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
-    /// missing, because the real deletion can follow both.
-    private static boolean isAtMostOlderTombstone(KeyEntry known, KeyEntry other) {
-        return known == null || known.isTombstone() && known.timestamp() < other.timestamp();
-    }
-
-    /// The known deletion that wins against this entry, or null.
-    private Deletion deletionOf(KeyEntry entry) {
-        Deletion deletion = deletions.covering(entry);
-        boolean survives = deletion != null
-                && deletion.isTiedWith(entry)
-                && (lifetimes.isReturning(entry) || winsTie(entry.writer(), deletion));
-        return survives ? null : deletion;
-    }
-
-    /// The higher origin wins, as against a tombstone. In a divided log, two origins can name the same write.
-    private boolean winsTie(Origin writer, Deletion deletion) {
-        return !deletion.mayBeWrittenBy(writer)
-                && progress.numbers().keySet().stream()
-                        .filter(deletion::mayBeWrittenBy)
-                        .anyMatch(other -> writer.compareTo(other) > 0
-                                && !(other.name().equals(writer.name())
-                                        && dividedOrigins().contains(other)));
-    }
-
-    /// Whether a forgotten deletion can be the reason why the map lacks this entry of an applied record.
-    private boolean mayHaveForgotten(KeyEntry entry) {
-        return entry.timestamp() <= deletions.horizon().any()
-                && (entry.isTombstone() || !unlogged.lost.contains(entry.id()));
-    }
-
-    /// Whether the write becomes the value of its key, although the map may have forgotten a newer deletion.
-    private boolean isLate(KeyEntry known, KeyEntry written) {
-        return !written.isTombstone()
-                && written.timestamp() <= deletions.horizon().any()
-                && (known == null
-                        || known.timestamp() < written.timestamp()
-                                && (known.isTombstone() || unlogged.late.contains(known)));
-    }
-
-    /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.
-    private boolean isDeletedBeforeLateWrite(KeyEntry known, KeyEntry newer) {
-        return known != null
-                && unlogged.late.contains(known)
-                && isLate(known, newer)
-                && progress.includes(newer.version())
-                && mayHaveForgotten(newer)
-                && !lifetimes.isReturning(newer);
     }
 
     /// Applies the result of [#missingPart].
@@ -416,7 +345,7 @@ public final class StateMap implements CopyTarget {
             }
             latestTimestamp = Math.max(latestTimestamp, written.timestamp());
             KeyEntry known = changed.get(written.key());
-            Deletion deletion = written.isTombstone() ? null : deletionOf(written);
+            Deletion deletion = written.isTombstone() ? null : absences.deletionOf(written);
             if (deletion != null) {
                 if (!progress.includes(written.version())) {
                     Conflicts.deleted(known, written, deletion, events);
@@ -426,7 +355,7 @@ public final class StateMap implements CopyTarget {
                 }
                 return;
             }
-            if (isLate(known, written)) {
+            if (absences.isLate(known, written)) {
                 unlogged.late = unlogged.late.with(written);
                 if (written.timestamp() <= deletions.horizon().deleted()
                         && lifetimes.apply(written).isForClients()) {
@@ -455,7 +384,7 @@ public final class StateMap implements CopyTarget {
             if (!hasApplied(copied.writes())) {
                 conflicts.copyingAhead(before, copied);
             }
-            write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
+            write(absences.isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());
             if (after == null) {
                 return;
@@ -694,11 +623,7 @@ public final class StateMap implements CopyTarget {
             }
         }
         for (KeyEntry entry : content) {
-            // A tombstone whose record is lost would otherwise return to each map that has removed it.
-            KeyEntry own = update.changed.get(entry.key());
-            if (!isAtMostOlderTombstone(own, entry)
-                    || !progress.includes(entry.version()) && (!entry.isTombstone() || other.includes(entry.version()))
-                    || !mayHaveForgotten(entry) && deletionOf(entry) == null) {
+            if (absences.needsCopy(update.changed.get(entry.key()), entry, other)) {
                 update.copy(entry);
             }
         }
@@ -712,7 +637,7 @@ public final class StateMap implements CopyTarget {
         Update update = new Update();
         for (String key : doubted) {
             KeyEntry own = update.changed.get(key);
-            Deletion deletion = own == null || own.isTombstone() ? null : deletionOf(own);
+            Deletion deletion = own == null || own.isTombstone() ? null : absences.deletionOf(own);
             if (deletion != null) {
                 if (!other.includes(own.version())) {
                     Conflicts.deleted(null, own, deletion, update.events);
