@@ -36,11 +36,20 @@ public record ClusterNotes(
         SortedMap<Origin, Long> hidden,
         SortedSet<Origin> origins,
         SortedMap<Origin, Long> unread,
-        long leadEndMillis) {
+        long leadEndMillis,
+        DeletionWarnings.Saved warnings) {
 
     /// The notes of a directory from release 0.2.
-    public static final ClusterNotes NONE =
-            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>(), new TreeMap<>(), 0);
+    public static final ClusterNotes NONE = new ClusterNotes(
+            Synchronised.UNKNOWN,
+            0,
+            0,
+            0,
+            new TreeMap<>(),
+            new TreeSet<>(),
+            new TreeMap<>(),
+            0,
+            DeletionWarnings.Saved.NONE);
 
     /// See [Contact].
     public enum Synchronised {
@@ -58,7 +67,28 @@ public record ClusterNotes(
 
     public ClusterNotes with(Synchronised state) {
         return new ClusterNotes(
-                state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins, unread, leadEndMillis);
+                state,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                unread,
+                leadEndMillis,
+                warnings);
+    }
+
+    public ClusterNotes with(DeletionWarnings.Saved next) {
+        return new ClusterNotes(
+                synchronised,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                origins,
+                unread,
+                leadEndMillis,
+                next);
     }
 
     public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
@@ -70,7 +100,8 @@ public record ClusterNotes(
                 hidden,
                 origins,
                 logs,
-                leadEndMillis);
+                leadEndMillis,
+                warnings);
     }
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
@@ -96,7 +127,8 @@ public record ClusterNotes(
                         notes.hidden(),
                         origins,
                         notes.unread(),
-                        notes.leadEndMillis())
+                        notes.leadEndMillis(),
+                        notes.warnings())
                 .encode();
         return commit(keys, saved, decided);
     }
@@ -152,11 +184,15 @@ public record ClusterNotes(
         encodeNumbers(hidden, encoder);
         encoder.list(origins, encoder::origin);
         encoder.attributes(Attributes.NONE).fixed(reachedMillis);
-        if (!unread.isEmpty() || leadEndMillis != 0) { // earlier releases ignore further bytes
+        boolean hasWarnings = !warnings.equals(DeletionWarnings.Saved.NONE);
+        if (!unread.isEmpty() || leadEndMillis != 0 || hasWarnings) { // earlier releases ignore further bytes
             encodeNumbers(unread, encoder);
         }
-        if (leadEndMillis != 0) {
+        if (leadEndMillis != 0 || hasWarnings) {
             encoder.fixed(leadEndMillis);
+        }
+        if (hasWarnings) {
+            encoder.number(warnings.lateWrites()).fixed(warnings.lateMillis()).fixed(warnings.shortenedMillis());
         }
         return encoder.toBytes();
     }
@@ -178,6 +214,9 @@ public record ClusterNotes(
         long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
         SortedMap<Origin, Long> unread = decoder.hasMore() ? decodeNumbers(decoder) : new TreeMap<>();
         long leadEndMillis = decoder.hasMore() ? decoder.fixed() : 0;
+        DeletionWarnings.Saved warnings = decoder.hasMore()
+                ? new DeletionWarnings.Saved(decoder.number(), decoder.fixed(), decoder.fixed())
+                : DeletionWarnings.Saved.NONE;
         return new ClusterNotes(
                 synchronised,
                 contactMillis,
@@ -186,7 +225,8 @@ public record ClusterNotes(
                 hidden,
                 origins,
                 unread,
-                leadEndMillis);
+                leadEndMillis,
+                warnings);
     }
 
     private static SortedMap<Origin, Long> decodeNumbers(Decoder decoder) throws InvalidStateException {
