@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The writes that each disk has received. Only a fault takes a write from a disk. If the node itself trims, skips
 /// or overwrites a write, it still counts as a holder, so such a loss is a violation. The exception is a
@@ -95,6 +96,14 @@ final class Holders implements SimulationObserver {
                         || history.bypassing(write).anyMatch(end -> !isStored(end) && !isFound(end)));
     }
 
+    /// Whether a copy of its directory has passed the number of this write, and the records of one side are gone. The
+    /// entries in the maps are then the same as if the copy had seen the write.
+    boolean isInTrimmedFork(KeyWrite write) {
+        return history.bypassing(write)
+                .anyMatch(end -> !isStored(end)
+                        || storedRuns().noneMatch(run -> history.of(run).contains(write)));
+    }
+
     private boolean isFound(Position end) {
         return simulation.host(0).disk().entries().stream()
                 .anyMatch(entry ->
@@ -102,10 +111,13 @@ final class Holders implements SimulationObserver {
     }
 
     private boolean isStored(Position end) {
+        return storedRuns().anyMatch(run -> run.end().equals(end));
+    }
+
+    private Stream<Run> storedRuns() {
         return simulation.hosts().stream()
                 .map(SimulatedHost::disk)
-                .flatMap(disk -> disk.origins().stream().flatMap(origin -> disk.readableRuns(origin).stream()))
-                .anyMatch(run -> run.end().equals(end));
+                .flatMap(disk -> disk.origins().stream().flatMap(origin -> disk.readableRuns(origin).stream()));
     }
 
     private Content content(SimulatedHost host) {

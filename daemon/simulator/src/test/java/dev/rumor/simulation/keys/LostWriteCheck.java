@@ -132,7 +132,8 @@ final class LostWriteCheck {
     private void checkReported(KeyWrite write, KeyWrite current) {
         BooleanSupplier isKnown = () -> write.isReported
                 || lifetimes.canBeAbsent(write)
-                || history.of(write.key()).stream().anyMatch(other -> replacesKnowingly(other, write));
+                || history.of(write.key()).stream().anyMatch(other -> replacesKnowingly(other, write))
+                || holders.isInTrimmedFork(write) && simulation.exemptions().allow(Exemption.UNDETECTED_FORK);
         Violation.unless(
                 isExplained(write, current, isKnown),
                 "the write %s was lost in a conflict that no node has reported; the writes are %s",
