@@ -65,9 +65,11 @@ class ManyDeletionsIT {
         daemons.forEach(DaemonProcess::close);
     }
 
-    private DaemonProcess start(String name, int heapMib, int port, List<Integer> seeds) {
-        daemons.add(new DaemonProcess(directory, name, port, seeds, security)
-                .withHeap(heapMib)
+    private DaemonProcess start(String name, int port, List<Integer> seeds) {
+        // With a short log, only a copy can bring the deletions to a new member. The history would double the work.
+        String[] options = {security[0], security[1], "--retain-bytes=1MiB", "--history-values=0"};
+        daemons.add(new DaemonProcess(directory, name, port, seeds, options)
+                .withHeap(128)
                 .start());
         daemons.getLast().awaitReady();
         return daemons.getLast();
@@ -101,6 +103,7 @@ class ManyDeletionsIT {
     private static void delete(RumorClient client, String prefix, int batches) {
         IntStream.range(0, batches)
                 .forEach(batch -> await().pollDelay(Duration.ZERO)
+                        .pollInterval(Duration.ofMillis(500))
                         .until(() -> write(client, batch, k -> KeyChange.delete(prefix + k))));
     }
 
@@ -120,7 +123,7 @@ class ManyDeletionsIT {
     @Test
     void theDaemonRestartsAndANewMemberGetsTheDeletions() {
         List<Integer> ports = DaemonProcess.freePorts(2);
-        DaemonProcess first = start("first", 128, ports.getFirst(), List.of());
+        DaemonProcess first = start("first", ports.getFirst(), List.of());
         try (RumorClient client = connect(first)) {
             client.set("kept", new byte[1]);
             // The deletion of an unknown key leaves the same tombstone, and needs half the writes.
@@ -130,7 +133,7 @@ class ManyDeletionsIT {
         stop(first);
         first.start().awaitReady();
 
-        DaemonProcess second = start("second", 128, ports.getLast(), ports.subList(0, 1));
+        DaemonProcess second = start("second", ports.getLast(), ports.subList(0, 1));
         try (RumorClient client = connect(second)) {
             await().ignoreExceptions().until(() -> client.get("kept").isPresent());
             assertThat(client.get("full/0")).isPresent();

@@ -9,6 +9,7 @@
 /// | [MemoryShortage], [TrimHandover] | the rules for a member that is too small for the keys |
 /// | [TombstoneRetention] | decides when a tombstone leaves the map |
 /// | [AnnouncedRemoval], [UnwrittenKeys] | the same before the cluster version 0.5; a first reading can skip them |
+/// | [DeletionWarnings] | reports forgotten deletions, and the writes that may have restored a key |
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.state.cluster;
