@@ -231,6 +231,7 @@ public final class Replica {
             case ReplicaEvent.RecordsRead(long read, long upTo, List<LoggedRecord> logged) -> {
                 expire();
                 publish(follower.received(read, upTo, logged), true);
+                retention.recordsApplied(follower);
                 proceed();
             }
             case ReplicaEvent.RecordsMissing(long read, long upTo) -> {
@@ -475,7 +476,14 @@ public final class Replica {
         }
         shortage.update(status, hasAllKeys);
         status.members().forEach(each -> announced.stateUnwrittenKeys(each.member()));
+        removeTombstones(status, own);
+        warnings.update();
+        commits.update();
+    }
+
+    private void removeTombstones(Status status, Origin own) {
         TombstoneRemoval tombstones = AnnouncedRemoval.isUsedAt(status) ? announced : retention;
+        int before = map.entries().tombstones();
         if (phase().isTooSmall()) {
             tombstones.makeRoom(own);
             if (shortage.tryAgain()) {
@@ -484,8 +492,9 @@ public final class Replica {
         } else if (context.may(Action.MAINTAIN)) {
             tombstones.update(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS));
         }
-        warnings.update();
-        commits.update();
+        if (before - map.entries().tombstones() >= StateMap.MAX_REMOVALS) {
+            updateSoon();
+        }
     }
 
     private void proceed() {

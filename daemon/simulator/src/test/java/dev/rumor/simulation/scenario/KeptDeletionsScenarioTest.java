@@ -9,9 +9,11 @@ import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Limits;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.history.Revision;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +74,34 @@ class KeptDeletionsScenarioTest {
 
         cluster.assertAllHave("k", null);
         cluster.assertAllHave("a", "x");
+    }
+
+    @Test
+    void aMemberThatReadsManyOldDeletionsDoesNotBecomeTooSmall() {
+        cluster = KeyCluster.started(2, new Limits(1_000, 1 << 30, 1 << 20, 20_000, 40_000, List.of()));
+        cluster.host(1).stop();
+        for (int k = 0; k < 300; k++) {
+            cluster.write(0, Draft.delete("k" + k));
+            cluster.runMillis(300);
+        }
+
+        cluster.host(1).start();
+        cluster.runUntil(() -> {
+            assertThat(cluster.host(1).replica().phase().isTooSmall()).isFalse();
+            return cluster.map(1).applied(cluster.host(0).origin()) == TestCluster.lastOwnNumber(cluster.host(0));
+        });
+    }
+
+    @Test
+    void withSecurityTheMapsBecomeEqualAfterOneMemberHasRemovedATombstone() {
+        cluster = KeyCluster.secured(SimulationOptions.of(3, 1), KeyCluster.ROOMY);
+        cluster.write(0, Draft.delete("k"));
+
+        cluster.map(2).removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        cluster.run(150);
+
+        assertThat(cluster.simulation.hosts())
+                .allMatch(host -> host.replica().map().find("k") == null);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
@@ -32,6 +33,19 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
     public void makeRoom(Origin own) {
         if (!context.phase().isUnloaded()) {
             context.map().removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        }
+    }
+
+    /// Call this after the map has applied records. A node that reads many old deletions fills its memory faster than
+    /// [#update] frees it, and must not count as too small for that.
+    public void recordsApplied(LogFollower follower) {
+        int before = context.map().entries().tombstones();
+        boolean isCrowded = before > StateMap.MAX_REMOVALS + KEPT && !usesLessThan(2);
+        if ((isCrowded || follower.missingMemory() > 0 && before > 0) && !AnnouncedRemoval.isUsedAt(context.status())) {
+            context.map().removeTombstones(0, 0, 0, tombstone -> !mayBeUndone(tombstone), Long.MAX_VALUE);
+            if (context.map().entries().tombstones() < before) {
+                follower.readNext();
+            }
         }
     }
 

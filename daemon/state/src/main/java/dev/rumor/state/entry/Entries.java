@@ -62,6 +62,10 @@ public final class Entries {
         return size;
     }
 
+    public int tombstones() {
+        return tombstones;
+    }
+
     /// The number of entries that are not tombstones.
     public int keys() {
         return size - tombstones;

@@ -4,6 +4,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.WriteVersion;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,16 @@ record AbsenceRules(StateMap map, ProgressTable progress, LifetimeRules lifetime
                 && (known == null
                         || known.timestamp() < written.timestamp()
                                 && (known.isTombstone() || unlogged.late.contains(known)));
+    }
+
+    /// Whether the write may undo the forgotten deletion of a client. A repeated write is as old as its original.
+    boolean mayRestoreKey(@Nullable KeyEntry known, KeyEntry written) {
+        Rank rank = written.attributes().rank();
+        boolean isRepeat = known == null && rank != null && rank.step() == 0;
+        long timestamp = isRepeat ? Rank.of(written).timestamp() : written.timestamp();
+        return timestamp <= map.deletions().horizon().deleted()
+                && (isRepeat || isLate(known, written))
+                && lifetimes.apply(written).isForClients();
     }
 
     /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.

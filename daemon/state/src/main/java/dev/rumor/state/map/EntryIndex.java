@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Finds the entries that change without a new write, so that nobody has to search the whole map.
 final class EntryIndex {
@@ -141,12 +142,11 @@ final class EntryIndex {
     }
 
     /// The tombstones before this timestamp that a call has already found at least `keepNanos` ago.
-    List<String> removableTombstones(long timestamp, long nanos, long keepNanos) {
+    Stream<String> removableTombstones(long timestamp, long nanos, long keepNanos) {
         return tombstones.headSet(new Key(timestamp, "")).stream()
                 .filter(each ->
                         keepNanos == 0 || nanos - removableSince.computeIfAbsent(each, any -> nanos) >= keepNanos)
-                .map(Key::key)
-                .toList();
+                .map(Key::key);
     }
 
     /// When the next entry expires, or [Lifetime#NEVER].

@@ -46,6 +46,9 @@ public final class StateMap implements CopyTarget {
     /// moved to any member, so all members reset the watchers that precede the notice.
     public static final String REPAIR_NOTICE = SystemKeys.of("repaired");
 
+    /// Limits the time for which a removal of tombstones occupies the event loop.
+    public static final int MAX_REMOVALS = 20_000;
+
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     /// What remains of the removed tombstones.
     private Deletions deletions = Deletions.NONE;
@@ -357,10 +360,9 @@ public final class StateMap implements CopyTarget {
             }
             if (absences.isLate(known, written)) {
                 unlogged.late = unlogged.late.with(written);
-                if (written.timestamp() <= deletions.horizon().deleted()
-                        && lifetimes.apply(written).isForClients()) {
-                    lateWrites.add(written);
-                }
+            }
+            if (absences.mayRestoreKey(known, written)) {
+                lateWrites.add(written);
             }
             if (known == null) {
                 replace(null, written);
@@ -526,6 +528,12 @@ public final class StateMap implements CopyTarget {
         reportedTimestamp = Math.max(reportedTimestamp, Math.min(timestamp, Math.max(1, latestTimestamp)));
     }
 
+    /// Another member has removed its tombstones up to this timestamp, and each comparison differs until this map does
+    /// the same. This needs no confirmation, because the deletions remain.
+    public void followRemovals(long timestamp) {
+        removedTimestamp = Math.max(removedTimestamp, Math.min(timestamp, latestTimestamp));
+    }
+
     /// No known writer can send a write before this timestamp any more.
     ///
     /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
@@ -541,7 +549,7 @@ public final class StateMap implements CopyTarget {
         removeTombstones(0, 0, 0, any -> true, completeTimestamp(this::timestamp));
     }
 
-    /// Replaces tombstones with [Deletions].
+    /// Replaces up to [#MAX_REMOVALS] tombstones with [Deletions], the oldest first.
     ///
     /// @param nanos monotonic time
     /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
@@ -554,11 +562,12 @@ public final class StateMap implements CopyTarget {
         long before = Math.min(keepFrom, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
         Update update = new Update();
         List<KeyEntry> certain = new ArrayList<>();
-        for (String key : index.removableTombstones(before, nanos, keepNanos)) {
-            KeyEntry tombstone = update.changed.get(key);
-            if (!isRemovable.test(tombstone)) {
-                continue;
-            }
+        List<KeyEntry> removable = index.removableTombstones(before, nanos, keepNanos)
+                .map(this::find)
+                .filter(isRemovable)
+                .limit(MAX_REMOVALS)
+                .toList();
+        for (KeyEntry tombstone : removable) {
             if (!isForgotten(tombstone.version())) {
                 progress.merge(
                         tombstone.writer(),

@@ -5,6 +5,7 @@ import static dev.rumor.state.store.StoreException.decode;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Deletions;
+import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.deletions.StoredDeletions;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
@@ -101,12 +102,14 @@ public final class StoredMap {
         count(entry);
     }
 
-    /// Keeps the deletions that the store has.
+    /// Keeps the deletions that the store has. If it has lost some, the horizon passes them.
     public void finish(Head head) {
         write(head, Head.EMPTY.progress());
         StoredDeletions stored = new StoredDeletions(rows);
         MapProgress progress = head.progress();
-        stored.write(stored.load(0).deletions().with(progress.horizon()), List.of(), progress.removedTimestamp());
+        StoredDeletions.Loaded loaded = stored.load(0);
+        Horizon lost = Horizon.at(loaded.isComplete() ? 0 : loaded.deletions().newest());
+        stored.write(loaded.deletions().with(lost.max(progress.horizon())), List.of(), progress.removedTimestamp());
     }
 
     private void count(KeyEntry entry) {

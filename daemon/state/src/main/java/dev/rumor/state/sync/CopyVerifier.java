@@ -79,6 +79,9 @@ public final class CopyVerifier {
                         || !MapAgreement.isNewer(each.entry, reported.entries().get(each.entry.key())));
         findWritesWithoutRecord(reported);
         takeOwnTimestamp(reported);
+        if (!context.status().clusterVersion().isBefore(ClusterVersion.V0_5)) {
+            map.followRemovals(reported.progress().removedTimestamp());
+        }
         unconfirmed.received(reported, map, context.nanos());
         needsAnotherMap = reported.differs();
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());

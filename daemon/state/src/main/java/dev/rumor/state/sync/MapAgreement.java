@@ -159,9 +159,7 @@ final class MapAgreement {
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
     /// members know all those deletions and still have the value, this node has lost it.
     private void accept(KeyEntry own, KeyEntry entry) {
-        if (own == null && entry.isTombstone() && !progress.includes(entry.version()) && ownDeletions.covers(entry)) {
-            return; // a tombstone whose record is lost would otherwise return to each map that has removed it
-        }
+
         boolean isLost = bothKnowOwnDeletions || !ownProgress.mayHaveForgotten(entry.version());
         if (own != null || !ownProgress.includes(entry.version()) || isLost && !entry.isTombstone()) {
             accepted.add(entry);
