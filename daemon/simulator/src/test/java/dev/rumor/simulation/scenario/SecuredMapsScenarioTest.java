@@ -101,6 +101,22 @@ class SecuredMapsScenarioTest {
     }
 
     @Test
+    void aMemberThatHasGivenUpRecordsDoesNotKeepAnotherOneWaitingForThem() {
+        start(3, ROOMY);
+        Origin writer = cluster.host(2).origin();
+        cluster.writeAndLose(2, put("lost", "value"), 0, 1, 2);
+        long number = TestCluster.lastOwnNumber(cluster.host(2));
+        cluster.runUntil(() -> List.of(0, 1).stream()
+                .allMatch(each -> cluster.host(each).replica().stalledOrigins().contains(writer)));
+        cluster.host(2).kill();
+
+        cluster.map(0).giveUp(writer, number);
+        cluster.run(60);
+
+        assertThat(cluster.map(1).applied(writer)).isEqualTo(number);
+    }
+
+    @Test
     void aMapThatHasSkippedTheLastRecordOfAMemberRemovesItsTombstones() {
         cluster = new KeyCluster(SimulationOptions.of(3, 1), TIGHT).install("0.4.0");
         cluster.simulation.useSecurity();

@@ -441,6 +441,11 @@ public final class LogFollower {
         return hasGaps() ? List.copyOf(gaps) : List.of();
     }
 
+    /// The last missing record of one of the [#gaps].
+    public long gapEnd(Origin origin) {
+        return logs.get(origin).missingUpTo;
+    }
+
     /// No other member has the missing records.
     public void skipGaps() {
         for (Origin origin : gaps) {

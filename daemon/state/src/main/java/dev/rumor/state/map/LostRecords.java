@@ -34,6 +34,12 @@ public record LostRecords(List<Range> ranges) {
         return overlaps(new Range(id.number() - 1, id));
     }
 
+    public boolean containsAll(Origin origin, long after, long upTo) {
+        return ranges.stream()
+                .anyMatch(
+                        each -> each.upTo.origin().equals(origin) && each.after <= after && upTo <= each.upTo.number());
+    }
+
     private boolean overlaps(Range range) {
         return ranges.stream().anyMatch(each -> each.overlaps(range.upTo.origin(), range.after, range.upTo.number()));
     }

@@ -297,11 +297,18 @@ public final class CopyVerifier {
         return follower.gaps().stream().anyMatch(origin -> !sources(origin).isEmpty());
     }
 
-    /// A single member does not count if the writer itself has answered and lacks the records.
+    /// A single member does not count if it has only given the records up, or if their writer has answered and lacks
+    /// them.
     private List<String> sources(Origin origin) {
         List<String> sources = answers.keySet().stream()
                 .filter(member -> answers.get(member).of(origin).number() > map.applied(origin))
                 .toList();
+        if (sources.size() == 1
+                && answers.get(sources.getFirst())
+                        .lost()
+                        .containsAll(origin, map.applied(origin), follower.gapEnd(origin))) {
+            return List.of();
+        }
         boolean hasAnswered =
                 answers.containsKey(origin.name()) || origin.name().equals(ownName());
         return sources.size() == 1 && hasAnswered && !sources.contains(origin.name()) ? List.of() : sources;
