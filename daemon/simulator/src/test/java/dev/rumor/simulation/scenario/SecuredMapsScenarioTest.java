@@ -105,11 +105,11 @@ class SecuredMapsScenarioTest {
         start(3, ROOMY);
         Origin writer = cluster.host(2).origin();
         cluster.writeAndLose(2, put("lost", "value"), 0, 1, 2);
-        long number = TestCluster.lastOwnNumber(cluster.host(2));
         cluster.runUntil(() -> List.of(0, 1).stream()
                 .allMatch(each -> cluster.host(each).replica().stalledOrigins().contains(writer)));
         cluster.host(2).kill();
 
+        long number = cluster.host(0).disk().skipped(writer).getLast().upTo().number();
         cluster.map(0).giveUp(writer, number);
         cluster.run(60);
 
