@@ -1,6 +1,7 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
@@ -188,6 +189,8 @@ final class MapAgreement {
                 && entry.isTombstone()
                 && entry.timestamp() <= other.progress().removedTimestamp()) {
             accept(own, entry);
+        } else if (isAbsent && hasEndedIn(other, entry)) {
+            accept(own, entry.toTombstone());
         } else {
             isComplete &= !isNeeded;
             boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
@@ -195,6 +198,14 @@ final class MapAgreement {
                 disputedKey = entry.key();
             }
         }
+    }
+
+    /// Like [#isSameWrite], for a map that has removed the tombstone.
+    private static boolean hasEndedIn(ReportedMap map, KeyEntry entry) {
+        Deletion deletion = map.deletions().covering(entry);
+        return deletion != null
+                && deletion.isTiedWith(entry)
+                && !entry.lifetime().isPermanent();
     }
 
     /// Whether the entry belonged to a membership, and neither of the other two maps has a value that it would end.
