@@ -224,8 +224,16 @@ final class UnloggedChanges {
     /// then differ from those that its cursor describes.
     boolean mayHaveCrossedFork(Cursor cursor, ProgressTable progress) {
         return branches.stream()
-                .anyMatch(each ->
-                        mixes(cursor, each) && progress.of(each.target()).number() > 0);
+                .anyMatch(each -> (mixes(cursor, each) || mayLackRecordsOf(cursor, each, progress))
+                        && progress.of(each.target()).number() > 0);
+    }
+
+    /// A map that was saved before its records moved has the number of one continuation, and seems to cover the other
+    /// one.
+    private static boolean mayLackRecordsOf(Cursor cursor, Branch branch, ProgressTable progress) {
+        return cursor.number(branch.origin()) > 0
+                && cursor.number(branch.target()) == 0
+                && progress.of(branch.origin()).number() >= branch.first().number();
     }
 
     /// Whether the number in the cursor can belong to either continuation of the log.
