@@ -209,7 +209,8 @@ public final class CopyVerifier {
         return map.write(lost.stream()
                 .filter(entry -> entry.lifetime().isWhileUp() && !entry.isTombstone() && isCurrent(entry))
                 .filter(entry -> entry.writer().name().equals(reported.member())
-                        && reported.progress().includes(entry.version())
+                        && (reported.progress().includes(entry.version())
+                                || entry.id().number() > follower.available(entry.writer()))
                         && lacksValue(reported, entry.key()))
                 .map(KeyEntry::toTombstone)
                 .toList());
