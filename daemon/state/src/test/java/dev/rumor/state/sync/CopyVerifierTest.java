@@ -16,6 +16,7 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.map.WriterState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,9 +53,8 @@ class CopyVerifierTest {
         @Override
         public void send(long link, byte[] message) {
             try {
-                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(message);
                 byte[] answer =
-                        MapSync.answer(request, members.get((int) link).map).encode();
+                        TestNode.answer(message, members.get((int) link).map).encode();
                 answers.add(new Effect.ReceiveState(link, new Message.StateSync(answer)));
             } catch (InvalidStateException e) {
                 throw new AssertionError(e);
@@ -147,6 +147,31 @@ class CopyVerifierTest {
         assertThat(victim.takeChanges()).containsExactly("key: null -> true");
         assertThat(victim.map.versionVector()).isEqualTo(writer.map.versionVector());
         assertThat(refusals.getFirst()).contains("'key'", "attacker and honest");
+    }
+
+    @Test
+    void aDeletionThatOnlyOneMemberReportsIsNotCopied() {
+        isNew = true;
+        TestNode impostor = new TestNode("writer");
+        impostor.now += 1_000;
+        attacker.receive(impostor.delete("key"));
+        attacker.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        connect(writer, honest, attacker);
+        runSeconds(100);
+        assertThat(victim.takeChanges()).containsExactly("key: null -> true");
+        assertThat(victim.map.deletions().find("key")).isNull();
+    }
+
+    @Test
+    void aValueThatHasExpiredOnOnlyOneMemberDoesNotBlockACopy() {
+        long expiry = writer.now + 5_000;
+        honest.receive(writer.write(Draft.put("expiring", new byte[1]).with(Lifetime.until(expiry))));
+        writer.map.expire(ExpiryTime.confirmed(expiry));
+        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        trim(writer);
+        connect(writer, honest);
+        runSeconds(5);
+        assertThat(victim.map.versionVector()).isEqualTo(writer.map.versionVector());
     }
 
     @Test
