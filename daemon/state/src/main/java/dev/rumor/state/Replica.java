@@ -260,7 +260,7 @@ public final class Replica {
         return context.takeEffects();
     }
 
-    /// Follows the event, because the last part of a copy changes the phase before its entries are published.
+    /// Call this after the event, because the last part of a copy changes the phase before its entries are published.
     private void updateFilling() {
         if (phase().isUnloaded() || contact.isWaiting()) {
             warnings.startFilling();

@@ -11,4 +11,6 @@
 /// | `OwnIdentity` | decides which of two processes with copies of a directory is the member |
 /// | `Verifier`, `Witnesses` | which statements of peers count; see the package `trust` |
 /// | `KnownMembers` | lets the host read the members and links |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.links;

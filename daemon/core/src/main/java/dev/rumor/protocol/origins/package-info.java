@@ -10,4 +10,6 @@
 /// | `Directory` | identifies the data directory, and gives it a new origin if it has lost records |
 /// | `NumberSeal` | proves such a loss below the cluster version 0.5 |
 /// | `HybridClock` | the timestamps of new records |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.origins;

@@ -8,4 +8,6 @@
 /// | `Claims` | carries the claims of two processes with the same name |
 /// | `AnnouncedAbsences` | only below the cluster version 0.4: replaces the failure detector |
 /// | `LegacyEntryFormat` | only at the cluster version 0.2: an entry without details |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.presence;

@@ -4,8 +4,7 @@ import dev.rumor.protocol.origins.OriginLog;
 import org.jspecify.annotations.NullMarked;
 
 /// The decisions in which the two ways to report stored records differ. [ReceiptTracker] chooses the policy, which can
-/// change
-/// with any event.
+/// change with any event.
 @NullMarked
 interface ReceiptPolicy {
 

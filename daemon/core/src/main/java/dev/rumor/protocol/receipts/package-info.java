@@ -13,4 +13,6 @@
 /// | `Checkpoints`, `CheckpointSender`, `CheckpointTable` | send, confirm and count checkpoints |
 /// | `CommitAnnouncer` | sends the commits to the other members |
 /// | `QuorumWaits`, `WaitPolls`, `StatusQueries` | answer clients that wait for receipts, or ask for them |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.receipts;

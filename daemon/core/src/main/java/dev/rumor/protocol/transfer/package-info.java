@@ -10,4 +10,6 @@
 /// | `ComparisonBySummary`, `Summaries` | a tree, in which only the differences travel |
 /// | `Branches` | separates two different continuations of a log |
 /// | `RelayedStatements` | uses and answers the statements of members without a link |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.transfer;

@@ -6,4 +6,6 @@
 /// | `MessageVerifier` | checks records, receipts and commits |
 /// | `EntryVerifier` | checks the entries of the member list |
 /// | `DisputedRemovals` | informs a removed member, or undoes a removal with which no other member agrees |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.trust;

@@ -7,4 +7,6 @@
 /// | `DiskHealth` | notices a hanging log, and states a disk fault and the lag in the member list |
 /// | `Retention`, `ClosedLogs` | delete old records, and the logs of removed members |
 /// | `Departures` | hands the records over, and leaves the cluster |
+///
+/// This package is internal and can change in any release.
 package dev.rumor.protocol.writing;

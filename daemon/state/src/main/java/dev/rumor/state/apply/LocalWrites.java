@@ -27,7 +27,7 @@ import java.util.TreeMap;
 /// The timestamps are hybrid clocks: milliseconds since 1970, and a counter in the lower 16 bits.
 public final class LocalWrites {
 
-    /// No clock can use up the timestamps.
+    /// Limits the clock, so that a wrong one cannot exhaust the timestamps.
     public static final long MAX_MILLIS = StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS + 1;
 
     private final StateMap map;

@@ -234,6 +234,7 @@ public final class CatchUp {
     }
 
     private void compare(Origin own) {
+        boolean isRoutine = !verifier.lacksDeletions();
         unconfirmedSince = Long.MAX_VALUE;
         if (context.nanos() >= nextComparison) {
             // Two pairs of members that always compare at the same moment could swap a disputed value forever.
@@ -242,10 +243,10 @@ public final class CatchUp {
                     context.nanos() + COMPARE_NANOS - (context.options().verifiesCopies() ? jitter : 0);
             copier.restartInAnotherOrder();
             verifier.reset();
-            if (copier.start(ProgressMode.IF_DIFFERENT, true)) {
+            if (copier.start(isRoutine ? ProgressMode.IF_DIFFERENT : ProgressMode.ALWAYS, isRoutine)) {
                 context.map().comparisonStarted();
             }
-        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS, true)) {
+        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS, isRoutine)) {
             verifier.reset();
         }
     }

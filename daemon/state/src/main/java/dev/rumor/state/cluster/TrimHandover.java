@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class TrimHandover {
 
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+    /// An answer can wait for two commits of a slow disk.
+    private static final long MAX_TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
     /// The limit for the positions in all answers that wait for a commit.
     private static final int MAX_WAITING_POSITIONS = 1 << 16;
@@ -52,6 +53,9 @@ public final class TrimHandover {
     private @Nullable WaitingTrim waiting;
     private long lastRequest;
     private int turn;
+
+    /// Doubles whenever an answer is late.
+    private long timeoutNanos = Duration.ofSeconds(5).toNanos();
 
     /// The link that has last led to a member that saves the keys. It avoids a new search for each request.
     private @Nullable Long route;
@@ -88,7 +92,7 @@ public final class TrimHandover {
         List<StateRecordId> positions = trim.removable().stream()
                 .map(each -> new StateRecordId(each.origin(), each.upTo()))
                 .toList();
-        waiting = new WaitingTrim(trim, link, context.nanos() + TIMEOUT_NANOS);
+        waiting = new WaitingTrim(trim, link, context.nanos() + timeoutNanos);
         context.send(link, new SaveRequest(++lastRequest, List.of(), needsDisk, positions).encode());
     }
 
@@ -154,6 +158,8 @@ public final class TrimHandover {
     public void proceed() {
         if (waiting != null
                 && (context.nanos() >= waiting.deadline() || !context.links().containsKey(waiting.link()))) {
+            timeoutNanos =
+                    context.nanos() < waiting.deadline() ? timeoutNanos : Math.min(MAX_TIMEOUT_NANOS, 2 * timeoutNanos);
             route = null;
             finish(List.of());
         }

@@ -10,6 +10,8 @@
 ///
 /// The deletions stay in the heap, so the map needs no disk to decide about an old write, and ephemeral members know
 /// as much as durable ones. Only newer deletions displace old ones, so a wrong clock cannot make a node forget any.
+///
+/// This package is internal and can change in any release.
 @NullMarked
 package dev.rumor.state.deletions;
 

@@ -138,7 +138,7 @@ public record KeyEntry(
     }
 
     /// Positive if this write wins against another one of its key. The version decides, except for the writes of
-    /// rollouts, which lose against concurrent plain writes.
+    /// rollouts and repeated writes, which lose against concurrent plain writes.
     public int compareOrder(KeyEntry other) {
         boolean arePlain = attributes.rank() == null && other.attributes.rank() == null;
         int byRank = arePlain ? 0 : Rank.of(this).compare(Rank.of(other));

@@ -4,7 +4,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// The place of a write among the writes of its key. A plain write has the rank of its timestamp. A write of a
 /// rollout follows directly after the value that it replaces, so it loses against every plain write that would
-/// have replaced that value. The order is total, so all maps choose the same winner.
+/// have replaced that value. The order is total, so all maps choose the same winner. A write that a node repeats keeps
+/// the rank of its original.
 ///
 /// @param timestamp that of the last plain write
 /// @param step 0 for a plain write, odd for the final write of a rollout, and even for the write that undoes it

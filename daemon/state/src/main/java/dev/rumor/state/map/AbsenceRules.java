@@ -88,14 +88,21 @@ record AbsenceRules(StateMap map, ProgressTable progress, LifetimeRules lifetime
                                 && (known.isTombstone() || unlogged.late.contains(known)));
     }
 
-    /// Whether the write may undo the forgotten deletion of a client. A repeated write is as old as its original.
+    /// Whether the write may undo a forgotten deletion. An ended value counts too, because it can have replaced a
+    /// tombstone.
     boolean mayRestoreKey(@Nullable KeyEntry known, KeyEntry written) {
-        Rank rank = written.attributes().rank();
-        boolean isRepeat = known == null && rank != null && rank.step() == 0;
-        long timestamp = isRepeat ? Rank.of(written).timestamp() : written.timestamp();
-        return timestamp <= map.deletions().horizon().deleted()
-                && (isRepeat || isLate(known, written))
+        return (isLate(known, written) || known == null && repeatsLateWrite(written))
                 && lifetimes.apply(written).isForClients();
+    }
+
+    /// A repeated write is as old as its original, unless the map knows that only the removal of its writer has ended
+    /// it.
+    private boolean repeatsLateWrite(KeyEntry written) {
+        Rank rank = written.attributes().rank();
+        return rank != null
+                && rank.step() == 0
+                && rank.timestamp() <= map.deletions().horizon().deleted()
+                && map.deletions().timestampOf(written.key()) < rank.timestamp();
     }
 
     /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.

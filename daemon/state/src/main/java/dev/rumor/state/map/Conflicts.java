@@ -76,9 +76,8 @@ final class Conflicts {
         }
     }
 
-    /// A deletion has won against a write that its map had not applied. A tombstone waits for the writes that its
-    /// writer
-    /// has seen, so both were concurrent.
+    /// A deletion has won against a write that its map had not applied. Both were concurrent, unless the
+    /// tombstone had to leave the map before the writes that it had replaced.
     static void deleted(@Nullable KeyEntry known, KeyEntry lost, Deletion deletion, List<StateEvent> events) {
         boolean wasSeen = known != null && new Writes(0, known.writes().newest()).covers(lost.version());
         boolean hasEnded = deletion.isTiedWith(lost) && !lost.lifetime().isPermanent();

@@ -59,6 +59,7 @@ public final class CopyVerifier {
 
     private boolean needsAnotherMap;
     private boolean ignoresGaps;
+    private boolean lacksDeletions;
 
     /// The agreement that waits for records, or null.
     private MapAgreement waiting;
@@ -84,14 +85,17 @@ public final class CopyVerifier {
         }
         unconfirmed.received(reported, map, context.nanos());
         needsAnotherMap = reported.differs();
+        lacksDeletions &= needsAnotherMap;
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
         trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
         if (!trusted.isEmpty()) {
             context.warn("copying the keys of " + trusted + " from " + reported.member()
                     + " without confirmation, because no other connected member has them");
             events.addAll(apply(reported, new ReportedMap("this node", map), trusted));
+            lacksDeletions |= reported.hasOtherDeletions();
         } else if (previous != null && !previous.member().equals(reported.member())) {
             events.addAll(apply(reported, previous, trusted));
+            lacksDeletions = false;
         }
         events.addAll(endValuesThatTheirWriterLacks(reported));
         if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
@@ -282,6 +286,11 @@ public final class CopyVerifier {
     /// When [#tryAdvance] stops waiting.
     public long deadline() {
         return deadline;
+    }
+
+    /// Whether the map has passed records on the word of one member, whose deletions still need a second one.
+    public boolean lacksDeletions() {
+        return lacksDeletions;
     }
 
     public boolean needsAnotherMap() {

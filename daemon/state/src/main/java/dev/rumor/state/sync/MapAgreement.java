@@ -96,7 +96,7 @@ final class MapAgreement {
                 Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()),
                 first.progress().forgotten().intersection(second.progress().forgotten()),
                 first.progress().lost().with(second.progress().lost(), any -> 0),
-                first.progress().horizon().min(second.progress().horizon()));
+                first.progress().horizon().max(second.progress().horizon()));
     }
 
     /// Each entry is null if its map lacks the key.

@@ -74,6 +74,10 @@ final class ReportedMap implements CopyTarget {
         return differingKeys;
     }
 
+    boolean hasOtherDeletions() {
+        return hasOtherDeletions;
+    }
+
     /// Whether the member has anything that a second member would have to confirm.
     boolean differs() {
         return !differingKeys.isEmpty() || hasOtherDeletions;

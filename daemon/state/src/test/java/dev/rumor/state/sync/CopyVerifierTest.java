@@ -163,6 +163,22 @@ class CopyVerifierTest {
     }
 
     @Test
+    void theDeletionsOfAnUnconfirmedCopyFollowWithASecondMember() {
+        honest.receive(writer.delete("other"));
+        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
+        trim(writer);
+        connect(writer);
+        runSeconds(60);
+        assertThat(victim.values()).containsExactly("key=true");
+        assertThat(victim.map.deletions().find("other")).isNull();
+
+        host.performed(new Effect.Accept(members.indexOf(honest), "honest"));
+        runSeconds(60);
+
+        assertThat(victim.map.deletions().find("other")).isNotNull();
+    }
+
+    @Test
     void aValueThatHasExpiredOnOnlyOneMemberDoesNotBlockACopy() {
         long expiry = writer.now + 5_000;
         honest.receive(writer.write(Draft.put("expiring", new byte[1]).with(Lifetime.until(expiry))));
