@@ -30,7 +30,7 @@ final class PatchedCore {
 
     private final Map<String, byte[]> patchedClasses;
     private final Method findViolation;
-    private final boolean hasRollouts;
+    private final PlantedBug bug;
 
     /// @param daemon the directory `daemon` of the checkout
     PatchedCore(PlantedBug bug, Path daemon) throws IOException {
@@ -42,12 +42,12 @@ final class PatchedCore {
             throw new IllegalStateException("'" + bug.original() + "' must occur exactly once in " + file
                     + "; update the planted bug '" + bug.description() + "'");
         }
-        this.hasRollouts = bug.needsRollouts();
+        this.bug = bug;
         this.patchedClasses = compile(file, source.replace(bug.original(), bug.replacement()));
         try {
             this.findViolation = new PatchedClassLoader()
                     .loadClass("dev.rumor.simulation.swarm.Swarm")
-                    .getMethod("findViolation", long.class, boolean.class);
+                    .getMethod("findViolation", long.class, boolean.class, String.class);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -56,7 +56,7 @@ final class PatchedCore {
     /// Returns the message of the violation that this seed finds, or null.
     String findViolation(long seed) {
         try {
-            return (String) findViolation.invoke(null, seed, hasRollouts);
+            return (String) findViolation.invoke(null, seed, bug.needsRollouts(), bug.scenario());
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException(e);
         }

@@ -8,7 +8,12 @@ import java.util.stream.Stream;
 /// @param seed a seed that finds the bug
 /// @param file path below `dev/rumor`
 /// @param original text that occurs exactly once in the file
-record PlantedBug(String description, long seed, String file, String original, String replacement) {
+/// @param scenario the text of a scenario file, for a bug that few random clusters find; otherwise empty
+record PlantedBug(String description, long seed, String file, String original, String replacement, String scenario) {
+
+    PlantedBug(String description, long seed, String file, String original, String replacement) {
+        this(description, seed, file, original, replacement, "");
+    }
 
     static List<PlantedBug> all() {
         return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, ServiceBugs.ALL, RolloutBugs.ALL)
@@ -36,7 +41,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.deliveredUpTo(Math.min(log.delivered(), upTo.number()));"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    128,
+                    151,
                     "protocol/members/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
@@ -228,7 +233,22 @@ record PlantedBug(String description, long seed, String file, String original, S
                     7,
                     "state/sync/MapSync.java",
                     "return deletions.request(0);",
-                    ""),
+                    "",
+                    """
+                    hosts 2
+                    keys
+                    max-keys 2
+                    retention 10000 50000 0s trim
+                    [faults]
+                    wait 10s
+                    write n1 k1=v1
+                    wait 1s
+                    kill n2
+                    write n1 -k1
+                    wait 10s
+                    broadcast n1 2 24000
+                    wait 5s
+                    """),
             new PlantedBug(
                     "a lost update is not reported",
                     8,

@@ -47,6 +47,8 @@ public final class PlantedBugsCommand {
     /// A seed that also fails without the bug does not count.
     private static String findViolation(PlantedBug bug, PatchedCore core, long seed) {
         String violation = core.findViolation(seed);
-        return violation != null && Swarm.findViolation(seed, bug.needsRollouts()) == null ? violation : null;
+        return violation != null && Swarm.findViolation(seed, bug.needsRollouts(), bug.scenario()) == null
+                ? violation
+                : null;
     }
 }

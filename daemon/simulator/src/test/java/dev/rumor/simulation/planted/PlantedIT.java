@@ -28,7 +28,7 @@ class PlantedIT {
     @MethodSource("bugs")
     @Execution(ExecutionMode.CONCURRENT)
     void theSwarmFindsAPlantedBug(PlantedBug bug) throws IOException {
-        assertThat(Swarm.findViolation(bug.seed(), bug.needsRollouts()))
+        assertThat(Swarm.findViolation(bug.seed(), bug.needsRollouts(), bug.scenario()))
                 .as("without the bug")
                 .isNull();
         assertThat(new PatchedCore(bug, DAEMON).findViolation(bug.seed()))

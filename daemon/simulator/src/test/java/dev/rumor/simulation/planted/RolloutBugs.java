@@ -8,10 +8,33 @@ final class RolloutBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "rollouts: a member that is too small trims records that only it has",
-                    24956,
+                    1,
                     "protocol/writing/Retention.java",
                     "&& isTooSmall;",
-                    "&& false;"),
+                    "&& false;",
+                    """
+                    hosts 2
+                    keys
+                    upgrades
+                    install n1 0.4.0
+                    install n2 0.4.0
+                    small n2 1000 2000 ignored
+                    retention 10000 50000 0s trim
+                    [faults]
+                    wait 15s
+                    write n1 k1=v1
+                    write n1 k2=v2,k3=v3,k4=v4,k5=v5,k6=v6,k7=v7
+                    wait 15s
+                    commit-delay n2 delay=100s
+                    power-off n1
+                    write n2 -k1
+                    wait 100ms
+                    broadcast n2 1 24000
+                    wait 100ms
+                    broadcast n2 1 24000
+                    wait 1s
+                    kill n2
+                    """),
             new PlantedBug(
                     "rollouts: members of later stages show the staged values",
                     1,
@@ -176,10 +199,14 @@ final class RolloutBugs {
                     "definition.items()"),
             new PlantedBug(
                     "rollouts: a link that is replaced after a restart counts as lost contact",
-                    1018,
+                    349,
                     "state/rollout/RolloutSoak.java",
                     "nanos >= linksSettleNanos &&",
-                    ""));
+                    "",
+                    """
+                    hosts 2
+                    deployments
+                    """));
 
     private RolloutBugs() {}
 }

@@ -34,7 +34,7 @@ class IdleCostScenarioIT {
         simulation.start();
         simulation.run(Duration.ofSeconds(40));
         assertThat(simulation.hosts())
-                .allMatch(host -> host.disk().clusterVersion().equals(ClusterVersion.V0_4));
+                .allMatch(host -> host.disk().clusterVersion().equals(ClusterVersion.supportedBy(Simulation.SOFTWARE)));
         LongAdder sent = new LongAdder();
         simulation.observe(new SimulationObserver() {
             @Override

@@ -2,6 +2,7 @@ package dev.rumor.simulation.swarm;
 
 import dev.rumor.simulation.Exemption;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.script.Script;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -115,7 +116,14 @@ public final class Swarm {
     }
 
     /// Returns the message of the violation that this seed finds, or null.
-    public static String findViolation(long seed, boolean hasRollouts) {
+    ///
+    /// @param scenario the text of a scenario file, or empty for the random cluster of the seed
+    public static String findViolation(long seed, boolean hasRollouts, String scenario) {
+        if (!scenario.isEmpty()) {
+            return Reproduction.failure(Script.parse(scenario).withSeed(seed))
+                    .map(Swarm::describe)
+                    .orElse(null);
+        }
         Failure failure = runSeed(seed, hasRollouts ? Set.of(Feature.UNSTAGED) : Set.of());
         if (failure != null && failure.cause instanceof OutOfMemoryError full) {
             throw full; // another simulation can have filled the heap
