@@ -258,7 +258,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
-                    7,
+                    10,
                     "state/entry/KeyEntry.java",
                     "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
@@ -271,7 +271,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "map.advance(progress);"),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    757,
+                    147,
                     "protocol/members/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
                     "return current.isBefore(ClusterVersion.V0_2)"),

@@ -32,7 +32,9 @@ final class RolloutBugs {
                     broadcast n2 1 24000
                     wait 100ms
                     broadcast n2 1 24000
-                    wait 1s
+                    wait 100ms
+                    broadcast n2 1 24000
+                    wait 2s
                     kill n2
                     """),
             new PlantedBug(
@@ -55,7 +57,7 @@ final class RolloutBugs {
                     "> rollout.tolerated() + 1"),
             new PlantedBug(
                     "rollouts: a gate without a result counts as passing",
-                    10,
+                    3,
                     "state/rollout/RolloutGates.java",
                     "== Verdict.PASSING || isDispensable(gate)",
                     "!= Verdict.FAILING"),
