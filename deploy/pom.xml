@@ -278,7 +278,7 @@
               <target>
                 <copy todir="${portable}">
                   <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar native/** licenses/THIRD-PARTY.txt"
-                           excludes="lib/sqlite-jdbc-*.jar">
+                           excludes="lib/sqlite-jdbc-*.jar lib/preact-*.jar">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
                 </copy>
@@ -286,6 +286,11 @@
                      time of the build. -->
                 <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
+                </zip>
+                <!-- The dashboard serves only two modules, and the image has a size limit. -->
+                <zip destfile="${portable}/lib/preact-${preact.version}.jar" filesonly="true">
+                  <zipfileset src="../daemon/target/lib/preact-${preact.version}.jar"
+                              includes="META-INF/maven/** **/LICENSE **/preact.module.js **/hooks.module.js"/>
                 </zip>
                 <copy todir="${portable}/licenses" includeemptydirs="false">
                   <fileset dir="../daemon/target/licenses" excludes="**/*.proto">
