@@ -26,7 +26,7 @@ record AbsenceRules(StateMap map, ProgressTable progress, LifetimeRules lifetime
     boolean lacks(KeyEntry written) {
         WriteVersion write = written.version();
         @Nullable KeyEntry known = map.find(written.key());
-        if (deletionOf(written) != null) {
+        if (decidingDeletion(known, written) != null) {
             return known != null && !known.isTombstone() && written.compareOrder(known) > 0;
         }
         if (known == null || isAtMostOlderTombstone(known, written)) {
@@ -61,6 +61,17 @@ record AbsenceRules(StateMap map, ProgressTable progress, LifetimeRules lifetime
                 && deletion.isTiedWith(entry)
                 && (lifetimes.isReturning(entry) || winsTie(entry.writer(), deletion));
         return survives ? null : deletion;
+    }
+
+    /// Like [#deletionOf], but a newer entry that has not seen the write decides an ordinary conflict with it.
+    @Nullable
+    Deletion decidingDeletion(@Nullable KeyEntry known, KeyEntry written) {
+        Deletion deletion = deletionOf(written);
+        boolean isOrdinary = deletion != null
+                && known != null
+                && known.compareOrder(written) > 0
+                && known.writes().lacks(written.version());
+        return isOrdinary ? null : deletion;
     }
 
     /// The higher origin wins, as against a tombstone. In a divided log, two origins can name the same write.

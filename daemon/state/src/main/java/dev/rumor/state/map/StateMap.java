@@ -348,13 +348,14 @@ public final class StateMap implements CopyTarget {
             }
             latestTimestamp = Math.max(latestTimestamp, written.timestamp());
             KeyEntry known = changed.get(written.key());
-            Deletion deletion = written.isTombstone() ? null : absences.deletionOf(written);
+            Deletion deletion = written.isTombstone() ? null : absences.decidingDeletion(known, written);
             if (deletion != null) {
                 if (!progress.includes(written.version())) {
                     Conflicts.deleted(known, written, deletion, events);
                 }
                 if (known != null) {
-                    replace(known, known.merge(written.deletedAt(deletion.timestamp())));
+                    boolean isKnownNewer = known.compareOrder(written) > 0;
+                    replace(known, known.merge(isKnownNewer ? written : written.deletedAt(deletion.timestamp())));
                 }
                 return;
             }

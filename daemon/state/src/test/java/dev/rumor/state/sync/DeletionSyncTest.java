@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Draft;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,21 @@ class DeletionSyncTest {
         assertThat(deleting.get("k")).isNull();
         deleting.receiveAll(higher);
         assertThat(deleting.get("k")).isEqualTo("higher");
+    }
+
+    @Test
+    void a_deleted_write_does_not_hide_other_conflicts_of_the_current_value() {
+        TestNode concurrent = new TestNode("d");
+        concurrent.put("k", "concurrent");
+        joining.now += 2_000;
+        joining.put("k", "current");
+        member.receiveAll(joining, absent);
+
+        joining.map.write(List.of(member.map.find("k")));
+        joining.receiveAll(concurrent);
+
+        assertThat(joining.conflicts()).containsExactly("concurrent < current");
+        assertThat(member.conflicts()).containsExactly("stale < current");
     }
 
     @Test
