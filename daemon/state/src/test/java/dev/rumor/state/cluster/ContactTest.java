@@ -28,7 +28,7 @@ class ContactTest {
                 .isEqualTo(Synchronised.YES);
     }
 
-    /// The log can store a member before the first commit. After a crash, only the note shows who has the keys.
+    /// The log can store a member before the first commit. After a crash, only the note marks the founder.
     @Test
     void the_store_says_whether_a_node_is_a_founder_before_the_node_starts() {
         RowStore store = new MemoryRowStore();
