@@ -16,8 +16,10 @@ import dev.rumor.protocol.origins.Logs;
 import dev.rumor.protocol.origins.OriginLog;
 import dev.rumor.protocol.receipts.ReceiptTracker;
 import dev.rumor.protocol.version.ClusterVersion;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +41,9 @@ public final class Publisher implements Timed {
 
     /// An encoded record contains more than its payload: the topic and the encoding.
     private static final int MAX_RECORD_OVERHEAD = 1_024;
+
+    /// How long requests wait for the member list of a new peer. Shorter than the default timeout of a client.
+    private static final long MEMBER_LIST_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Context context;
     private final Settings settings;
@@ -62,6 +67,9 @@ public final class Publisher implements Timed {
     private long waitingBytes;
     private int waitingRecords;
     private String refusal = "";
+
+    /// [Context#NEVER] unless the cluster version is still too low for a waiting request.
+    private long versionDeadline = Context.NEVER;
 
     /// @param requireVersion see `Links.requireVersion`
     public Publisher(
@@ -137,7 +145,36 @@ public final class Publisher implements Timed {
             return new Rejection(Kind.OVERLOADED, cause + waitingBytes + " bytes are waiting to be written");
         }
         // This comes last, because a request that fails for another reason must not raise the version.
-        return requireVersion.apply(draft.clusterVersion());
+        Rejection ofVersion = requireVersion.apply(draft.clusterVersion());
+        if (awaitsMemberList(ofVersion)) {
+            versionDeadline = Math.min(versionDeadline, context.now() + MEMBER_LIST_NANOS);
+            return null;
+        }
+        return ofVersion;
+    }
+
+    private boolean awaitsMemberList(Rejection ofVersion) {
+        return ofVersion != null && ofVersion.kind() == Kind.NOT_READY && context.now() < versionDeadline;
+    }
+
+    /// Raises the version for the waiting requests, or rejects them. Returns false if it is too early for that.
+    private boolean decideVersion() {
+        if (versionDeadline == Context.NEVER) {
+            return true;
+        }
+        for (Iterator<Event.BroadcastRequested> each = waiting.iterator(); each.hasNext(); ) {
+            Event.BroadcastRequested request = each.next();
+            Rejection rejection = requireVersion.apply(request.draft().clusterVersion());
+            if (awaitsMemberList(rejection) && refusal.isEmpty()) {
+                return false;
+            }
+            if (rejection != null) {
+                each.remove();
+                rejected(request, rejection);
+            }
+        }
+        versionDeadline = Context.NEVER;
+        return true;
     }
 
     private Rejection full() {
@@ -155,7 +192,7 @@ public final class Publisher implements Timed {
 
     /// Writes the next run, unless one is being written or the log has no room. Called after each event.
     public void write() {
-        if (!writing.isEmpty() || waiting.isEmpty() || !directory.isOpen()) {
+        if (!decideVersion() || !writing.isEmpty() || waiting.isEmpty() || !directory.isOpen()) {
             return;
         }
         if (waiting.peek().draft().freesSpace()) {
@@ -206,17 +243,24 @@ public final class Publisher implements Timed {
     private void rejectWaiting(Rejection rejection) {
         for (Event.BroadcastRequested request : waiting) {
             if (!request.draft().freesSpace()) {
-                waitingBytes -= cost(request);
-                waitingRecords -= request.draft().count();
-                context.add(rejection.of(request.request()));
+                rejected(request, rejection);
             }
         }
         waiting.removeIf(request -> !request.draft().freesSpace());
         throttle.endWait();
     }
 
+    private void rejected(Event.BroadcastRequested request, Rejection rejection) {
+        waitingBytes -= cost(request);
+        waitingRecords -= request.draft().count();
+        context.add(rejection.of(request.request()));
+    }
+
     @Override
     public long alarm() {
+        if (versionDeadline != Context.NEVER) {
+            return versionDeadline;
+        }
         return directory.isOpen() ? throttle.alarm() : Context.NEVER;
     }
 
