@@ -155,7 +155,7 @@ public final class WriteLimits {
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
         long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
         long reserve = Limits.tombstoneReserve(maxMemory);
-        long tombstones = (long) (map.entries().size() - map.entries().keys()) * KeyEntry.TOMBSTONE_BYTES;
+        long tombstones = (long) map.entries().tombstones() * KeyEntry.TOMBSTONE_BYTES;
         if (memory <= limit || tombstones + reserved.memory() + added <= reserve && memory <= maxMemory + reserve) {
             return "";
         }

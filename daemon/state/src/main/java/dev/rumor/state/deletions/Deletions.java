@@ -97,13 +97,6 @@ public final class Deletions {
         return newest;
     }
 
-    /// The number of deleted keys, without the ended values.
-    public int deletedKeys() {
-        return buckets.headMap(OF_DELETED).values().stream()
-                .mapToInt(Bucket::size)
-                .sum();
-    }
-
     /// The buckets that are not empty, by their index below [#BUCKETS].
     public SortedMap<Integer, Bucket> buckets() {
         return Collections.unmodifiableSortedMap(buckets);

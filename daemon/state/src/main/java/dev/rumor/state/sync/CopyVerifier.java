@@ -70,6 +70,8 @@ public final class CopyVerifier {
         this.context = context;
         this.map = context.map();
         this.follower = follower;
+        // The previous process can have ended between an unconfirmed copy and its deletions.
+        this.lacksDeletions = context.options().verifiesCopies();
     }
 
     void received(ReportedMap reported, List<StateEvent> events) {
@@ -288,7 +290,7 @@ public final class CopyVerifier {
         return deadline;
     }
 
-    /// Whether the map has passed records on the word of one member, whose deletions still need a second one.
+    /// Whether the map may have passed records on the word of one member, whose deletions still need a second one.
     public boolean lacksDeletions() {
         return lacksDeletions;
     }

@@ -76,7 +76,8 @@ class DeletionsTest {
     void the_horizon_passes_only_deletions_beyond_the_limit() {
         Deletions full = Deletions.NONE.withTombstones(many(0, Deletions.KEPT, Lifetime.PERMANENT));
         assertThat(full.horizon()).isEqualTo(Horizon.NONE);
-        assertThat(full.deletedKeys()).isEqualTo(Deletions.KEPT);
+        assertThat(full.buckets().values().stream().mapToInt(Bucket::size).sum())
+                .isEqualTo(Deletions.KEPT);
 
         Deletions later = full.withTombstones(many(Deletions.KEPT, 100_000, Lifetime.PERMANENT));
 

@@ -179,6 +179,19 @@ class CopyVerifierTest {
     }
 
     @Test
+    void theyAlsoFollowAfterARestart() {
+        victim.receiveAll(writer);
+        honest.receive(writer.delete("other"));
+        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
+        victim.map.skip(writer.origin, writer.map.applied(writer.origin));
+
+        connect(writer, honest);
+        runSeconds(60);
+
+        assertThat(victim.map.deletions().find("other")).isNotNull();
+    }
+
+    @Test
     void aValueThatHasExpiredOnOnlyOneMemberDoesNotBlockACopy() {
         long expiry = writer.now + 5_000;
         honest.receive(writer.write(Draft.put("expiring", new byte[1]).with(Lifetime.until(expiry))));

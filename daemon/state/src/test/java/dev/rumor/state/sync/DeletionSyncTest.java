@@ -99,7 +99,10 @@ class DeletionSyncTest {
         member.removeTombstones(member);
 
         assertThat(joining.syncFrom(member)).isEqualTo(3);
-        assertThat(joining.map.deletions().deletedKeys()).isEqualTo(20_001);
+        assertThat(IntStream.range(0, 20_000))
+                .allMatch(k -> joining.map.deletions().find("k" + k) != null);
+        assertThat(joining.map.deletions().differencesFrom(member.map.deletions()))
+                .isEmpty();
     }
 
     @Test
