@@ -35,7 +35,9 @@ record Revisions(String key, List<Revision> all) {
             }
             index = known.version().compareTo(added.version()) > 0 ? k : index;
         }
-        all.add(index, added);
+        // The removed writes can also precede a write that arrives late.
+        boolean precedesRemoval = index == 0 && !all.isEmpty() && all.getFirst().past() == Revision.Past.REMOVED;
+        all.add(index, precedesRemoval ? added.asOldest() : added);
         Repeats.inserted(all, index);
         return memory(added);
     }
@@ -82,11 +84,18 @@ record Revisions(String key, List<Revision> all) {
 
     void keepNewest(int count) {
         if (all.size() > count) {
-            all.subList(0, all.size() - count).clear();
             if (count > 0) {
-                all.set(0, all.getFirst().asOldest());
+                all.set(all.size() - count, asOldest(all.get(all.size() - count)));
             }
+            all.subList(0, all.size() - count).clear();
         }
+    }
+
+    /// A predecessor that has not arrived yet would close the gap that stands for the removed writes.
+    private Revision asOldest(Revision write) {
+        boolean awaitsPredecessor = write.past() == Revision.Past.UNKNOWN
+                || write.past() == Revision.Past.REPLACED && !Repeats.contains(all, write.earlier());
+        return awaitsPredecessor ? write.withPast(Revision.Past.REMOVED, write.earlier()) : write.asOldest();
     }
 
     /// The time of the last of these oldest revisions that has created the key again, or 0. If the history drops

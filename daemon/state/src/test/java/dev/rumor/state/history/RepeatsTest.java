@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RepeatsTest {
@@ -49,6 +50,22 @@ class RepeatsTest {
 
         KeyTimeline timeline = new KeyTimeline("k", stored.all(), null, 0, 0);
         assertThatThrownBy(() -> timeline.at(25)).isInstanceOf(KeyTimeline.GapException.class);
+    }
+
+    /// The write at 20 follows a deletion that its writer has forgotten, so it names no predecessor.
+    @ParameterizedTest
+    @EnumSource(names = {"REPLACED", "UNKNOWN"})
+    void aLateCreationDoesNotHideTheRemovedValuesBeforeIt(Revision.Past past) {
+        Revisions key = new Revisions("k");
+        key.add(value(10, 0));
+        key.add(value(30, 20).withPast(past, 20));
+        key.keepNewest(1);
+
+        key.add(value(20, 0));
+        key.add(value(30, 20));
+
+        KeyTimeline timeline = new KeyTimeline("k", key.all(), null, 0, 0);
+        assertThatThrownBy(() -> timeline.at(15)).isInstanceOf(KeyTimeline.GapException.class);
     }
 
     /// Writers choose among a few values, and can be unaware of the last writes.
