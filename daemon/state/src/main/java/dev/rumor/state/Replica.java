@@ -204,9 +204,9 @@ public final class Replica {
                 : new Preparation.Rejected(Preparation.Rejected.Kind.INVALID, problem);
     }
 
-    /// Whether a full log must accept this record, see [MemoryShortage#isRelievedBy] and [RolloutKeys#isUrgent].
+    /// Whether a full log must accept this record.
     public boolean freesSpace(StateRecord record) {
-        return shortage.isRelievedBy(record) || RolloutKeys.isUrgent(record);
+        return shortage.isRelievedBy(record) || RolloutKeys.isUrgent(record) || records.isAwaited(record);
     }
 
     /// The record was not written to the log.
@@ -417,7 +417,7 @@ public final class Replica {
         if (context.may(Action.MAINTAIN) && !lost.isEmpty()) {
             context.warn("repeating " + lost.size()
                     + " changes of keys, because their records are lost and other members lack them");
-            records.repeat(lost);
+            records.repeatLost(lost);
         }
     }
 

@@ -3,11 +3,13 @@ package dev.rumor.state.apply;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ public final class OwnRecords {
 
     /// The first of these timestamps at the last announcement, or 0.
     private long oldestUnapplied;
+
+    /// The timestamps of the unapplied records for which [#isAwaited] is true.
+    private final TreeSet<Long> awaited = new TreeSet<>();
 
     /// Null until the node accepts records.
     private @Nullable Origin origin;
@@ -77,6 +82,24 @@ public final class OwnRecords {
         drafts.forEach(draft -> write(List.of(draft), Attributes.NONE));
     }
 
+    /// Repeats writes whose records are lost.
+    public void repeatLost(List<Draft> drafts) {
+        for (Draft draft : drafts) {
+            KeyEntry entry = context.map().find(draft.key());
+            boolean isOfOther = entry != null && !entry.writer().equals(origin);
+            if (write(List.of(draft), Attributes.NONE) instanceof Preparation.Ready(StateRecord record) && isOfOther) {
+                awaited.add(record.timestamp());
+            }
+        }
+    }
+
+    /// Whether the record repeats a lost write of another origin. The other members confirm nothing more of that log
+    /// until they have it, so a full log must accept it. This happens once for each write, because this node is its
+    /// writer afterwards.
+    public boolean isAwaited(StateRecord record) {
+        return awaited.contains(record.timestamp());
+    }
+
     public void repeatUnlessWriting(List<Draft> drafts) {
         repeat(drafts.stream().filter(draft -> !isWriting(draft.key())).toList());
     }
@@ -100,6 +123,7 @@ public final class OwnRecords {
 
     /// The record was not written to the log.
     public void rejected(StateRecord record) {
+        awaited.remove(record.timestamp());
         if (unapplied.remove(record.timestamp()) != null) {
             writes.finish(record);
         }
@@ -110,6 +134,7 @@ public final class OwnRecords {
         Map<Long, StateRecord> applied =
                 unapplied.headMap(origin == null ? 0 : context.map().timestamp(origin), true);
         applied.values().forEach(writes::finish);
+        awaited.removeIf(applied::containsKey);
         applied.clear();
     }
 

@@ -39,6 +39,7 @@ class CopyVerifierTest {
     private final ArrayDeque<Effect> answers = new ArrayDeque<>();
     private final List<String> refusals = new ArrayList<>();
     private final List<String> repeated = new ArrayList<>();
+    private final List<StateRecord> appended = new ArrayList<>();
     private boolean isNew;
     private long nanos;
 
@@ -88,6 +89,7 @@ class CopyVerifierTest {
         @Override
         public void append(StateRecord record) {
             record.changes().forEach(change -> repeated.add(change.key()));
+            appended.add(record);
         }
 
         @Override
@@ -290,6 +292,10 @@ class CopyVerifierTest {
                 .isEmpty();
         runSeconds(59);
         assertThat(repeated).containsOnly("key");
+        assertThat(appended)
+                .filteredOn(each -> !each.changes().isEmpty())
+                .as("a full log accepts them")
+                .allMatch(replica::freesSpace);
     }
 
     /// Only the victim has a while-up value of the writer. All other members have passed its record.
