@@ -18,7 +18,9 @@ import dev.rumor.protocol.origins.Logs;
 import dev.rumor.protocol.presence.Presence;
 import dev.rumor.protocol.routing.Relay;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /// With security, settles the removal of an absent member that other members still list.
@@ -27,21 +29,51 @@ import org.jspecify.annotations.NullMarked;
 /// two others tell it of its removal, it signs the removal and gets a new origin. If it keeps its origin, the node
 /// undoes the removal. A node without a link to the member tells it through the [Relay].
 @NullMarked
-public record DisputedRemovals(
-        Context context,
-        Settings settings,
-        Directory directory,
-        Membership membership,
-        Presence presence,
-        Links links,
-        Logs logs,
-        Relay relay,
-        Witnesses witnesses) {
+public final class DisputedRemovals {
 
     /// How long a removed member can take to learn of its removal after it has connected.
     private static final long RETURN_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final int ASKED_PEERS = 2;
+
+    private final Context context;
+    private final Settings settings;
+    private final Directory directory;
+    private final Membership membership;
+    private final Presence presence;
+    private final Links links;
+    private final Logs logs;
+    private final Relay relay;
+    private final Witnesses witnesses;
+
+    /// When each removed member has first connected again. In a tree, it closes a link that it does not need before
+    /// [#RETURN_NANOS] has passed.
+    private final Map<Origin, Long> returnedAt = new LinkedHashMap<>();
+
+    public DisputedRemovals(
+            Context context,
+            Settings settings,
+            Directory directory,
+            Membership membership,
+            Presence presence,
+            Links links,
+            Logs logs,
+            Relay relay,
+            Witnesses witnesses) {
+        this.context = context;
+        this.settings = settings;
+        this.directory = directory;
+        this.membership = membership;
+        this.presence = presence;
+        this.links = links;
+        this.logs = logs;
+        this.relay = relay;
+        this.witnesses = witnesses;
+    }
+
+    Witnesses witnesses() {
+        return witnesses;
+    }
 
     /// The peer still lists a member that this node has removed as absent. The peer can be this member itself.
     void listedBy(Link link, Member member, Removal removal) {
@@ -50,11 +82,16 @@ public record DisputedRemovals(
         if (direct == null) {
             links.seek(member);
             relay.sendThrough(link, origin, Statements.of(new Removed(origin, removal.removedMillis())));
-        } else if (direct.isTo(origin) && context.now() >= direct.connectedAt() + RETURN_NANOS) {
+        } else if (direct.isTo(origin) && context.now() >= returnedAt(direct) + RETURN_NANOS) {
             if (direct != link || !askForWitnesses(direct, member)) {
                 undo(origin);
             }
         }
+    }
+
+    private long returnedAt(Link direct) {
+        returnedAt.keySet().removeIf(origin -> membership.removal(origin) == null);
+        return returnedAt.computeIfAbsent(direct.origin(), _ -> direct.connectedAt());
     }
 
     /// The member can have no other link. A peer that has removed it too tells it so when it sees its entry.
@@ -104,6 +141,7 @@ public record DisputedRemovals(
     }
 
     private void undo(Origin origin) {
+        returnedAt.remove(origin);
         membership.deleteRemoval(origin);
         logs.reopen(origin);
     }
