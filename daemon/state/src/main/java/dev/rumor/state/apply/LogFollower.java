@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.LoggedRecord;
@@ -18,9 +19,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Applies the records of all logs to the map, in the order of each log.
@@ -95,6 +98,9 @@ public final class LogFollower {
 
     private long lastRead;
 
+    /// See [#copiedWithoutConfirmation].
+    private Function<Origin, Deletions> unconfirmed = _ -> Deletions.NONE;
+
     /// @param unreadAtStart the result of [#unread] in the last commit
     public LogFollower(ReplicaContext context, Map<Origin, Long> unreadAtStart) {
         this.unreadAtStart = unreadAtStart;
@@ -141,6 +147,17 @@ public final class LogFollower {
             log.undecodable = 0;
             log.timestamp = UNKNOWN;
         }
+    }
+
+    /// The map passes records of these origins on the word of one member. It cannot take the deletions of that member,
+    /// but the passed records must not restore what they have deleted.
+    public void copiedWithoutConfirmation(Set<Origin> origins, Deletions reported) {
+        unconfirmed = origin -> origins.contains(origin) ? reported : Deletions.NONE;
+    }
+
+    /// Frees the memory of the unconfirmed deletions, unless passed records still need them.
+    public void copyConfirmed() {
+        unconfirmed = unread().isEmpty() ? _ -> Deletions.NONE : unconfirmed;
     }
 
     /// The emptied map has copied another one.
@@ -310,7 +327,7 @@ public final class LogFollower {
         boolean isCopied = id.number() <= map.applied(id.origin());
         try {
             StateRecord whole = logged.decode();
-            StateRecord record = isCopied ? map.missingPart(id, whole) : whole;
+            StateRecord record = isCopied ? map.missingPart(id, whole, unconfirmed.apply(id.origin())) : whole;
             if (!hasMemoryFor(record, id.origin(), log)) {
                 return false;
             }

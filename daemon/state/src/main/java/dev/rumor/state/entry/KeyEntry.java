@@ -149,8 +149,11 @@ public record KeyEntry(
     public KeyEntry merge(KeyEntry other) {
         int order = compareOrder(other);
         boolean isWinner = order > 0 || order == 0 && isTombstone();
-        Writes merged = writes.merge(other.writes);
         KeyEntry winner = isWinner ? this : other;
+        KeyEntry loser = isWinner ? other : this;
+        // The time of a copied deletion would hide the conflicts of the winner with all earlier writes.
+        boolean omitsTime = order != 0 && loser.isCopiedDeletion();
+        Writes merged = winner.writes.merge(omitsTime ? new Writes(0, loser.writes.newest()) : loser.writes);
         // A newer write gets the merged list in any case, whose origins the map shares.
         return order >= 0 && merged.equals(winner.writes) ? winner : winner.with(merged);
     }

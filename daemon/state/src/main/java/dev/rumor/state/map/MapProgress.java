@@ -45,9 +45,14 @@ public record MapProgress(
         return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
     }
 
+    /// Whether the map has passed the record of this write without giving it up.
+    public boolean hasSeen(WriteVersion write) {
+        return includes(write) && !lost.contains(write.id());
+    }
+
     /// Whether the map can have applied this write, and then have forgotten the deletion of its key.
     public boolean mayHaveForgotten(WriteVersion write) {
-        return includes(write) && write.timestamp() <= horizon.any() && !lost.contains(write.id());
+        return hasSeen(write) && write.timestamp() <= horizon.any();
     }
 
     public MapProgress with(LostRecords newLost) {

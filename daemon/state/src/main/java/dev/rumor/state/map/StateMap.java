@@ -191,8 +191,14 @@ public final class StateMap implements CopyTarget {
 
     /// The changes that the map lacks, although their record counts as applied.
     public StateRecord missingPart(StateRecordId id, StateRecord record) {
+        return missingPart(id, record, Deletions.NONE);
+    }
+
+    /// @param further deletions that count for this record, although the map does not have them
+    public StateRecord missingPart(StateRecordId id, StateRecord record, Deletions further) {
         List<Change> missing = record.changes().stream()
                 .filter(change -> absences.lacks(entry(id, 0, record, change)))
+                .filter(change -> change.value() == null || !further.covers(entry(id, 0, record, change)))
                 .toList();
         return new StateRecord(record.timestamp(), missing, record.attributes());
     }
@@ -354,8 +360,7 @@ public final class StateMap implements CopyTarget {
                     Conflicts.deleted(known, written, deletion, events);
                 }
                 if (known != null) {
-                    boolean isKnownNewer = known.compareOrder(written) > 0;
-                    replace(known, known.merge(isKnownNewer ? written : written.deletedAt(deletion.timestamp())));
+                    replace(known, known.merge(written.deletedAt(deletion.timestamp())));
                 }
                 return;
             }
@@ -649,7 +654,7 @@ public final class StateMap implements CopyTarget {
             KeyEntry own = update.changed.get(key);
             Deletion deletion = own == null || own.isTombstone() ? null : absences.deletionOf(own);
             if (deletion != null) {
-                if (!other.includes(own.version())) {
+                if (!other.hasSeen(own.version())) {
                     Conflicts.deleted(null, own, deletion, update.events);
                 }
                 update.replace(own, own.deletedAt(deletion.timestamp()));

@@ -95,9 +95,11 @@ public final class CopyVerifier {
                     + " without confirmation, because no other connected member has them");
             events.addAll(apply(reported, new ReportedMap("this node", map), trusted));
             lacksDeletions |= reported.hasOtherDeletions();
+            follower.copiedWithoutConfirmation(trusted, reported.deletions());
         } else if (previous != null && !previous.member().equals(reported.member())) {
             events.addAll(apply(reported, previous, trusted));
             lacksDeletions = false;
+            follower.copyConfirmed();
         }
         events.addAll(endValuesThatTheirWriterLacks(reported));
         if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
@@ -136,6 +138,7 @@ public final class CopyVerifier {
         waiting = agreement.isComplete() ? agreement : null;
         deadline = context.nanos() + AWAIT_NANOS;
         events.addAll(map.write(agreement.accepted()));
+        events.addAll(agreement.conflicts());
         events.addAll(map.deleteMissing(agreement.missing()));
         if (first != second) {
             findLostWrites(agreement.unshared(), first.progress(), second.progress());

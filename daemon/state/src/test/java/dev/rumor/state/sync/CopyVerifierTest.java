@@ -14,6 +14,7 @@ import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.map.ExpiryTime;
@@ -40,15 +41,22 @@ class CopyVerifierTest {
     private final List<String> refusals = new ArrayList<>();
     private final List<String> repeated = new ArrayList<>();
     private final List<StateRecord> appended = new ArrayList<>();
+    private LoggedRecord untrimmed;
     private boolean isNew;
     private long nanos;
 
-    /// All records of its log are trimmed.
+    /// Its log has no record, except for [#untrimmed].
     private final class Host extends TestReplicaHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
-            recordsMissing(read, upTo);
+            if (untrimmed == null || after >= untrimmed.number()) {
+                recordsMissing(read, upTo);
+            } else if (after < untrimmed.number() - 1) {
+                recordsMissing(read, untrimmed.number() - 1);
+            } else {
+                recordsRead(read, untrimmed.number(), List.of(untrimmed));
+            }
         }
 
         @Override
@@ -178,6 +186,37 @@ class CopyVerifierTest {
         runSeconds(60);
 
         assertThat(victim.map.deletions().find("other")).isNotNull();
+    }
+
+    @Test
+    void theLogDoesNotRestoreAValueThatTheSourceOfAnUnconfirmedCopyHasDeleted() {
+        TestNode.Logged value = writer.put("other", "deleted");
+        writer.delete("other");
+        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        untrimmed = new LoggedRecord(
+                value.id().number(), value.clock(), value.record().encode());
+        trim(writer);
+
+        connect(writer);
+        runSeconds(60);
+
+        assertThat(victim.values()).containsExactly("key=true");
+    }
+
+    @Test
+    void anUnconfirmedDeletionOfAValueThatItsMemberHasGivenUpIsAConflict() {
+        victim.receive(honest.put("other", "unseen"));
+        writer.now += 1_000;
+        writer.delete("other");
+        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        writer.map.giveUp(honest.origin, honest.map.applied(honest.origin));
+        trim(writer);
+
+        connect(writer);
+        runSeconds(60);
+
+        assertThat(victim.values()).containsExactly("key=true");
+        assertThat(victim.conflicts()).containsExactly("unseen < null");
     }
 
     @Test

@@ -66,6 +66,31 @@ class DeletionSyncTest {
     }
 
     @Test
+    void a_copied_deletion_does_not_hide_them_either() {
+        TestNode concurrent = new TestNode("d");
+        concurrent.put("k", "concurrent");
+        absent.syncFrom(member);
+        joining.now += 2_000;
+        joining.put("k", "current");
+        absent.receiveAll(joining);
+
+        joining.map.write(List.of(absent.map.find("k")));
+        joining.receiveAll(concurrent);
+
+        assertThat(joining.conflicts()).containsExactly("concurrent < current");
+    }
+
+    @Test
+    void a_write_that_the_deleting_member_has_given_up_loses_a_reported_conflict() {
+        member.map.giveUp(absent.origin, absent.map.applied(absent.origin));
+
+        absent.syncFrom(member);
+
+        assertThat(absent.values()).isEmpty();
+        assertThat(absent.conflicts()).containsExactly("stale < null");
+    }
+
+    @Test
     void a_new_member_knows_the_earlier_deletions() {
         joining.syncFrom(member);
 
