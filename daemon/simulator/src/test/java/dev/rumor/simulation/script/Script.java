@@ -79,6 +79,7 @@ public record Script(List<Action> actions) {
                     actions.put(number, parseAction(section, List.of(line.split("\\s+"))));
                 }
             }
+            require(!actions.isEmpty(), "the scenario has no setting and no action");
             Script script = new Script(List.copyOf(actions.values()));
             Set<String> unique = new HashSet<>();
             for (Map.Entry<Integer, Action> each : actions.entrySet()) {
@@ -88,7 +89,7 @@ public record Script(List<Action> actions) {
             }
             return script;
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("line " + Math.max(1, number) + ": " + e.getMessage(), e);
         }
     }
 

@@ -24,6 +24,7 @@ class ScriptTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         host 3                              | line 1: unknown word 'host'; use one of seed,hosts,
         hosts 1                             | line 1: a cluster has 2 to 99 hosts
+            ;# nothing                          | line 2: the scenario has no setting and no action
         hosts 99999999999                   | line 1: expected 'hosts N'
         hosts 2;hosts 3                     | line 2: 'hosts' occurs twice
         kill n1                             | line 1: 'kill' belongs below [faults]
