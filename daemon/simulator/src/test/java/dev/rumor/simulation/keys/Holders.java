@@ -55,9 +55,13 @@ final class Holders implements SimulationObserver {
     private final Map<SimulatedDisk, Content> disks = new HashMap<>();
     private final Set<Origin> copiedOrigins = new HashSet<>();
 
+    /// Includes clones, which act as the member while their original is down.
+    private final Set<SimulatedHost> started = new HashSet<>();
+
     Holders(Simulation simulation, KeyHistory history) {
         this.simulation = simulation;
         this.history = history;
+        started.addAll(simulation.hosts());
     }
 
     boolean holds(SimulatedHost host, KeyWrite write) {
@@ -127,6 +131,7 @@ final class Holders implements SimulationObserver {
     /// A crash keeps some writes that the process has never seen as stored, and a copied disk has content.
     @Override
     public void processStarted(SimulatedHost host) {
+        started.add(host);
         boolean isOriginal = disks.containsKey(host.disk())
                 || host.starts() == 1 && simulation.hosts().contains(host);
         if (!isOriginal && host.disk().origin() != null) {
@@ -159,7 +164,8 @@ final class Holders implements SimulationObserver {
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.Trim) {
-                content(host).receivers = simulation.hosts().stream()
+                content(host).receivers = started.stream()
+                        .filter(other -> other.isUp() || simulation.hosts().contains(other))
                         .filter(other -> other != host && host.replica().phase().isTooSmall())
                         .map(other -> disks.get(other.disk()))
                         .filter(Objects::nonNull)
