@@ -242,7 +242,7 @@ public final class CatchUp {
             nextComparison =
                     context.nanos() + COMPARE_NANOS - (context.options().verifiesCopies() ? jitter : 0);
             copier.restartInAnotherOrder();
-            verifier.reset();
+            verifier.beginComparison();
             if (copier.start(isRoutine ? ProgressMode.IF_DIFFERENT : ProgressMode.ALWAYS, isRoutine)) {
                 context.map().comparisonStarted();
             }

@@ -360,6 +360,12 @@ public final class CopyVerifier {
         answers.clear();
     }
 
+    /// The members that are not ready can wait for a lost write, which this node finds only if it asks the others.
+    public void beginComparison() {
+        reset();
+        needsAnotherMap = context.options().verifiesCopies();
+    }
+
     /// Discards all reported maps.
     public void reset() {
         answers.clear();

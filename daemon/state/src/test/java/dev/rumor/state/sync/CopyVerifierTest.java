@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A compromised member answers the requests of a replica with a forged map.
 class CopyVerifierTest {
@@ -42,6 +44,7 @@ class CopyVerifierTest {
     private final List<String> repeated = new ArrayList<>();
     private final List<StateRecord> appended = new ArrayList<>();
     private LoggedRecord untrimmed;
+    private TestNode loading;
     private boolean isNew;
     private long nanos;
 
@@ -62,8 +65,10 @@ class CopyVerifierTest {
         @Override
         public void send(long link, byte[] message) {
             try {
-                byte[] answer =
-                        TestNode.answer(message, members.get((int) link).map).encode();
+                TestNode asked = members.get((int) link);
+                byte[] answer = asked == loading && SyncMessage.decode(message) instanceof SyncMessage.Request request
+                        ? new SyncMessage.NotReady(request.number()).encode()
+                        : TestNode.answer(message, asked.map).encode();
                 answers.add(new Effect.ReceiveState(link, new Message.StateSync(answer)));
             } catch (InvalidStateException e) {
                 throw new AssertionError(e);
@@ -305,6 +310,19 @@ class CopyVerifierTest {
         victim.map.skip(writer.origin, writer.map.applied(writer.origin));
         connect(writer, honest);
         runSeconds(1);
+        assertThat(victim.values()).containsExactly("key=true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aMemberThatIsNotReadyDoesNotEndAComparison(int index) {
+        attacker.receiveAll(writer);
+        victim.map.skip(writer.origin, writer.map.applied(writer.origin));
+        loading = members.get(index);
+
+        connect(writer, honest, attacker);
+        runSeconds(5);
+
         assertThat(victim.values()).containsExactly("key=true");
     }
 
