@@ -8,6 +8,7 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
@@ -69,6 +70,12 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
     /// Usually, this deletion is then the end of that write itself. But two writers can also use the same timestamp.
     public boolean isTiedWith(KeyEntry entry) {
         return ORDER.compare(this, of(key, entry)) == 0;
+    }
+
+    /// The tombstone of a value that this deletion covers. A repeated value can be newer than its deletion.
+    public KeyEntry applyTo(KeyEntry value) {
+        long afterValue = Math.min(value.timestamp() + 1, StateRecord.MAX_TIMESTAMP);
+        return value.deletedAt(isTiedWith(value) ? timestamp : Math.max(timestamp, afterValue));
     }
 
     /// Only for reports. No map may store this entry, because no record has its id.

@@ -158,8 +158,11 @@ public record KeyEntry(
         return order >= 0 && merged.equals(winner.writes) ? winner : winner.with(merged);
     }
 
-    /// Like [#merge] for two entries of the same write, but a value wins over its tombstone.
+    /// Like [#merge] for two entries of the same write, but a value wins over the end of its lifetime.
     public KeyEntry mergeKeepingValue(KeyEntry other) {
+        if ((isDeletedByLaterWrite() || other.isDeletedByLaterWrite()) && !SystemKeys.isOwned(key)) {
+            return (isTombstone() ? this : other).with(writes.merge(other.writes));
+        }
         return (isTombstone() ? other : this).with(writes.merge(other.writes));
     }
 
@@ -185,6 +188,11 @@ public record KeyEntry(
     /// Whether this is a result of [#deletedAt].
     public boolean isCopiedDeletion() {
         return isTombstone() && writes.upTo() >= timestamp();
+    }
+
+    /// Whether this is a result of [#deletedAt] for a later write, and not for the end of the lifetime.
+    private boolean isDeletedByLaterWrite() {
+        return isTombstone() && writes.upTo() > timestamp();
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.

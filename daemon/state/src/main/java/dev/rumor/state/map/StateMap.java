@@ -360,7 +360,7 @@ public final class StateMap implements CopyTarget {
                     Conflicts.deleted(known, written, deletion, events);
                 }
                 if (known != null) {
-                    replace(known, known.merge(written.deletedAt(deletion.timestamp())));
+                    replace(known, known.merge(deletion.applyTo(written)));
                 }
                 return;
             }
@@ -657,7 +657,7 @@ public final class StateMap implements CopyTarget {
                 if (!other.hasSeen(own.version())) {
                     Conflicts.deleted(null, own, deletion, update.events);
                 }
-                update.replace(own, own.deletedAt(deletion.timestamp()));
+                update.replace(own, deletion.applyTo(own));
             }
         }
         return update.publish();

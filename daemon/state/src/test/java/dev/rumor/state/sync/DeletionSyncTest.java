@@ -2,8 +2,10 @@ package dev.rumor.state.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Lifetime;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +90,20 @@ class DeletionSyncTest {
 
         assertThat(absent.values()).isEmpty();
         assertThat(absent.conflicts()).containsExactly("stale < null");
+    }
+
+    @Test
+    void the_writer_of_a_repeated_while_up_value_accepts_its_copied_deletion() {
+        absent.map.lifetimes().keepValues(_ -> true);
+        absent.now += 2_000;
+        absent.write(Draft.repeat(absent.map.find("k"), ClusterVersion.V0_5).with(Lifetime.WHILE_UP));
+        joining.receiveAll(absent);
+        joining.syncFrom(member);
+
+        absent.map.write(List.of(joining.map.find("k")));
+
+        assertThat(joining.values()).isEmpty();
+        assertThat(absent.values()).isEmpty();
     }
 
     @Test
