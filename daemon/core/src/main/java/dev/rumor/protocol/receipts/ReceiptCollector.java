@@ -280,12 +280,14 @@ final class ReceiptCollector implements Timed {
 
     /// The version vector of a member does not contain the logs that the member has closed. If this node does not
     /// believe that all members have stored such a log, the removal still counts as a receipt of this member.
+    /// It has no hash, so it says nothing about a log in which no run ends there: that can be another continuation.
     void receivedRemovals(Member member, List<Entry> entries) {
         for (Entry entry : entries) {
             OriginLog log = logs.get(entry.origin());
             if (entry instanceof Removal removal
                     && log != null
-                    && removal.storedUpTo() > log.commits().upTo()) {
+                    && removal.storedUpTo() > log.commits().upTo()
+                    && log.positionAt(removal.storedUpTo()).number() == removal.storedUpTo()) {
                 Position upTo = log.positionAt(removal.storedUpTo());
                 log.memberGaps().addUnknown(upTo.number()); // a removal lists no gaps
 

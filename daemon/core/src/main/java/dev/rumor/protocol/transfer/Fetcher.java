@@ -657,13 +657,24 @@ public final class Fetcher implements Timed {
         }
         if (next == null && !key.isRepair()) {
             requests.remove(key);
-        } else {
+        } else if (key.isRepair() || !isUnknownBranch(key.origin(), next)) {
             logs.skip(key.origin(), new Gap(request.after, end(key, next)));
             // A reserved origin has no log yet, so an immediate attempt would fail again.
             if (logs.get(key.origin()) != null) {
                 request.deadline = context.now();
             }
         }
+    }
+
+    /// Whether the origin continues another log of this node. The entry of that branch is still on its way, and the
+    /// records can move only into an empty log.
+    private boolean isUnknownBranch(Origin origin, Position begin) {
+        return membership.writerOf(origin) == null
+                && logs.received(origin).equals(Position.START)
+                && logs.all().stream()
+                        .anyMatch(each -> each.origin().name().equals(origin.name())
+                                && membership.writerOf(each.origin()) != null
+                                && each.contains(begin));
     }
 
     /// Members have different limits, so the origin can still have records that the peers have trimmed. Nobody has

@@ -65,6 +65,23 @@ class ForkedLogsTest extends BothVersions {
     }
 
     @Test
+    void the_records_move_although_the_gap_of_their_branch_precedes_its_entry() {
+        Run common = TestHost.run(B, Position.START, 10, 1, 5);
+        Run moved = TestHost.run(B, common.end(), 20, 1, 5);
+        Branch branch = new Branch(B, moved.end());
+        peers.connect(A);
+        peers.sendEntries(A, ScriptedPeers.older(A), ScriptedPeers.older(B));
+        peers.sendRuns(A, common, moved);
+
+        peers.send(A, new Message.Unavailable(branch.target(), Position.START, common.end(), true));
+        peers.pass(1);
+        peers.sendEntries(A, branch);
+
+        assertThat(peers.host.effects(Effect.MoveRecords.class))
+                .containsExactly(new Effect.MoveRecords(B, common.end(), branch.target()));
+    }
+
+    @Test
     void logs_are_divided_if_they_differ_at_the_end_of_a_gap_of_the_peer() {
         peers.connect(A);
         peers.sendRuns(A, TestHost.run(A, Position.START, 10, 1, 5));
