@@ -67,6 +67,19 @@ class HistoryOfLateWritesTest {
     }
 
     @Test
+    void anOlderTombstoneInTheMapDoesNotChangeTheOrder() {
+        host.map().keepNoDeletions();
+        host.write(1, "k", "first");
+        KeyEntry first = host.map().find("k");
+        host.write(2, "k", "second");
+        deleteWithoutTombstone();
+
+        host.map().write(List.of(first.toTombstone()));
+
+        assertThat(values()).containsExactly("-", "second", "first");
+    }
+
+    @Test
     void aRevertSkipsARepeatThatHasLost() {
         host.write(1, "k", "first");
         KeyEntry first = host.map().find("k");

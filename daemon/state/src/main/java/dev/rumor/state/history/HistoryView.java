@@ -99,10 +99,13 @@ public final class HistoryView {
     /// The entry of the map, unless it is the tombstone of an older write that stands for a later deletion.
     private static @Nullable KeyEntry winner(Revisions key, Snapshot map) {
         KeyEntry entry = map.entries().get(key.key());
-        boolean isOutdated = entry != null
-                && entry.isTombstone()
-                && key.all().stream().anyMatch(each -> each.timestamp() > entry.timestamp())
-                && (entry.isCopiedDeletion() || map.deletions().timestampOf(key.key()) > entry.timestamp());
+        if (entry == null || !entry.isTombstone()) {
+            return entry;
+        }
+        // Only a ranked write can have lost against an older tombstone.
+        boolean isDeletedLater = entry.isCopiedDeletion() || map.deletions().timestampOf(key.key()) > entry.timestamp();
+        boolean isOutdated = key.all().stream()
+                .anyMatch(each -> each.timestamp() > entry.timestamp() && (isDeletedLater || !each.isOfRollout()));
         return isOutdated ? null : entry;
     }
 
