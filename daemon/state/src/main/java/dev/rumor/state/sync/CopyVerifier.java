@@ -1,5 +1,6 @@
 package dev.rumor.state.sync;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.LogFollower;
@@ -150,8 +151,7 @@ public final class CopyVerifier {
     /// and the other one may be slow. New members never pass the trimmed records of a former member. In a
     /// larger cluster, a third member can have replaced the write, so it needs the time to answer too.
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
-        Set<Origin> members = new TreeSet<>();
-        context.members().forEach(each -> members.add(each.origin()));
+        Set<Origin> members = memberOrigins();
         for (KeyEntry entry : unshared) {
             if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
                 lost.add(entry);
@@ -166,17 +166,32 @@ public final class CopyVerifier {
     /// The record of a copied entry can be lost, or can have moved to a branch. New members then wait for it and
     /// do not answer, so there may be no second map to compare.
     private void findWritesWithoutRecord(ReportedMap reported) {
+        Set<Origin> members = memberOrigins();
         for (String key : reported.differingKeys()) {
             KeyEntry own = map.find(key);
             KeyEntry theirs = reported.entries().get(key);
             if (own == null && theirs != null && theirs.isTombstone()) {
                 map.tombstoneReported(theirs.timestamp());
             } else if (MapAgreement.isNewer(own, theirs)
-                    && own.id().number() > follower.available(own.writer())
+                    && (own.id().number() > follower.available(own.writer()) || willNotGet(reported, own, members))
                     && !hasRemoved(reported, own)) {
                 suspect(own);
             }
         }
+    }
+
+    private Set<Origin> memberOrigins() {
+        return context.members().map(Member::origin).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// The rule of [#findLostWrites] for one map. That map can lack the value because of a deletion, so the repeat
+    /// must be certain to lose against one.
+    private boolean willNotGet(ReportedMap reported, KeyEntry value, Set<Origin> members) {
+        return !value.isTombstone()
+                && !context.status().clusterVersion().isBefore(ClusterVersion.V0_5)
+                && Rank.of(value).timestamp() > reported.progress().horizon().any()
+                && (value.lifetime().isWhileUp() || !reported.deletions().covers(value))
+                && (reported.progress().includes(value.version()) || !members.contains(value.writer()));
     }
 
     /// Members remove a tombstone at different times, so a missing one is not a lost write.

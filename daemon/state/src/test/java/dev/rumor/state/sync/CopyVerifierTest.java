@@ -8,6 +8,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
@@ -45,6 +46,7 @@ class CopyVerifierTest {
     private final List<StateRecord> appended = new ArrayList<>();
     private LoggedRecord untrimmed;
     private TestNode loading;
+    private ClusterVersion version = ClusterVersion.V0_2;
     private boolean isNew;
     private long nanos;
 
@@ -81,7 +83,7 @@ class CopyVerifierTest {
                     .map(node -> new Member(node.origin, 1, node != victim || !isNew, 0, false, List.of("host:1"), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
-            return new Status(victim.origin, true, all, List.of(), 0, 0);
+            return new Status(victim.origin, true, all, List.of(), 0, 0, version, List.of());
         }
 
         @Override
@@ -353,6 +355,21 @@ class CopyVerifierTest {
                 .filteredOn(each -> !each.changes().isEmpty())
                 .as("a full log accepts them")
                 .allMatch(replica::freesSpace);
+    }
+
+    @Test
+    void itAlsoDoesSoIfAllButOneMemberWaitForTheWrite() {
+        version = ClusterVersion.V0_5;
+        writer.put("key", "newer");
+        victim.receiveAll(writer);
+        honest.map.skip(writer.origin, writer.map.applied(writer.origin));
+        trim(writer);
+        loading = attacker;
+
+        connect(honest, attacker);
+        runSeconds(60);
+
+        assertThat(repeated).containsOnly("key");
     }
 
     /// Only the victim has a while-up value of the writer. All other members have passed its record.
