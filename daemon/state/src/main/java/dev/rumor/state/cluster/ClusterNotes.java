@@ -91,6 +91,19 @@ public record ClusterNotes(
                 next);
     }
 
+    ClusterNotes withOrigins(SortedSet<Origin> own) {
+        return new ClusterNotes(
+                synchronised,
+                contactMillis,
+                clockCorrectionMillis,
+                reachedMillis,
+                hidden,
+                own,
+                unread,
+                leadEndMillis,
+                warnings);
+    }
+
     public ClusterNotes withUnread(SortedMap<Origin, Long> logs) {
         return new ClusterNotes(
                 synchronised,

@@ -347,8 +347,9 @@ public final class Contact {
         return commits.request();
     }
 
-    /// The notes for the next commit.
+    /// The notes for the next commit. A map never lacks the origins of its own values, because the commit after a
+    /// rejoin can fail.
     public ClusterNotes savedNotes() {
-        return saved;
+        return saved.withOrigins(returning.origins());
     }
 }
