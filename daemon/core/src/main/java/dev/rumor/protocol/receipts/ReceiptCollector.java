@@ -291,7 +291,11 @@ final class ReceiptCollector implements Timed {
                 Position upTo = log.positionAt(removal.storedUpTo());
                 log.memberGaps().addUnknown(upTo.number()); // a removal lists no gaps
 
+                Receipt known = table.newest(member.origin(), log.origin());
                 inferReceipts(member, List.of(new Message.Stored(log.origin(), upTo, Position.START, 0, 0)));
+                if (table.newest(member.origin(), log.origin()) != known) {
+                    table.markAssumed(member.origin(), log);
+                }
             }
         }
     }

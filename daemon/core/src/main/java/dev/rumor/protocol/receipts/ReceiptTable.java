@@ -37,6 +37,10 @@ final class ReceiptTable {
         /// therefore reach the collector.
         private final Set<Origin> inferred = new LinkedHashSet<>();
 
+        /// The members whose newest receipt is inferred from a removal. They may never have had these records, which
+        /// only this node knows, so it does not forward the receipt.
+        private final Set<Origin> assumed = new LinkedHashSet<>();
+
         /// The active member whose receipt had the fewest records when the log was last evaluated, or null.
         private @Nullable Member slowest;
 
@@ -46,6 +50,7 @@ final class ReceiptTable {
         private long counted = -1;
 
         private void put(Receipt receipt) {
+            assumed.remove(receipt.member());
             Receipt known = newest.put(receipt.member(), receipt);
             count += receipt.upTo().number() > counted ? 1 : 0;
             count -= known != null && known.upTo().number() > counted ? 1 : 0;
@@ -60,6 +65,7 @@ final class ReceiptTable {
             if (newest.values().removeIf(condition)) {
                 unsent.retainAll(newest.keySet());
                 inferred.retainAll(newest.keySet());
+                assumed.retainAll(newest.keySet());
                 counted = -1;
             }
         }
@@ -174,6 +180,13 @@ final class ReceiptTable {
 
     // --- forwarding
 
+    void markAssumed(Origin member, OriginLog log) {
+        LogReceipts others = receipts.get(log.origin());
+        if (others != null) {
+            others.assumed.add(member);
+        }
+    }
+
     void markUnsent(Receipt receipt) {
         LogReceipts others = receipts.get(receipt.origin());
         if (others != null) {
@@ -194,6 +207,7 @@ final class ReceiptTable {
     void takeUnsent(OriginLog log, List<Receipt> message) {
         LogReceipts others = receipts.get(log.origin());
         if (others != null) {
+            others.unsent.removeAll(others.assumed);
             others.unsent.forEach(member -> message.add(others.newest.get(member)));
             others.unsent.clear();
         }
