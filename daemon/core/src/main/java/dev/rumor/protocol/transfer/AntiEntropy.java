@@ -317,8 +317,10 @@ public final class AntiEntropy implements Timed {
 
     /// Merges the member list of a peer, and sends back the entries that the peer lacks.
     public void received(Link link, Message.Entries message, Verifier verifier) {
+        // In a mesh with missing links, each hop would otherwise wait for a comparison.
         boolean isForwarded =
-                routes.isForwarding() && routes.memberLinks().stream().anyMatch(other -> other != link);
+                (routes.isForwarding() || !routes.indirectMembers().isEmpty())
+                        && routes.memberLinks().stream().anyMatch(other -> other != link);
         verifier.verify(link, message, entry -> membership.merge(entry, entry instanceof Branch || isForwarded));
         if (!message.isComplete()) {
             return;
