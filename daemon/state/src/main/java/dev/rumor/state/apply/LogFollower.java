@@ -68,6 +68,9 @@ public final class LogFollower {
         /// The records that it has skipped since then, unless the map has passed them.
         private final List<Gap> newlySkipped = new ArrayList<>();
 
+        /// The last record at the start of the node.
+        private long endAtStart;
+
         /// The memory that the next record needs in addition, if the log has stopped for that reason.
         private long missingMemory;
     }
@@ -474,7 +477,7 @@ public final class LogFollower {
 
     /// Whether the map has applied all records that can be read and decoded.
     ///
-    /// @param acceptsSkipped whether it is enough to reach a gap that the node has had since before its start
+    /// @param acceptsSkipped whether it is enough to reach skipped records that the node lacked at its start
     public boolean isCaughtUp(boolean acceptsSkipped) {
         // A starting node asks after each read, and would otherwise search thousands of logs each time.
         return reads.values().stream().allMatch(origin -> isCaughtUp(origin, acceptsSkipped))
@@ -485,7 +488,13 @@ public final class LogFollower {
         long applied = map.applied(origin);
         return applied >= available(origin)
                 || isStopped(origin)
-                || acceptsSkipped && logs.get(origin).skipped.stream().anyMatch(gap -> gap.contains(applied + 1));
+                || acceptsSkipped && isSkipped(logs.get(origin), applied + 1);
+    }
+
+    /// A new gap before the former end of the log replaces damaged records, whose values the node may have served.
+    private static boolean isSkipped(Log log, long number) {
+        return Stream.concat(log.skipped.stream(), number > log.endAtStart ? log.newlySkipped.stream() : Stream.empty())
+                .anyMatch(gap -> gap.contains(number));
     }
 
     /// A node trims only changes that it has saved or never applied. Without a saved map, it may have lost the file.
@@ -498,6 +507,7 @@ public final class LogFollower {
                 stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
         Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
         log.skipped = skipped;
+        log.endAtStart = end.number();
         log.position = startPosition(stored);
         extended(stored.origin(), end.number());
     }
