@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
             MemoryTrial.class,
             ModelComparison.class,
             HttpReadersTrial.class,
-            UsageCostTrial.class
+            UsageCostTrial.class,
+            WriteCostTrial.class
         })
 public final class TrialMain implements Runnable {
 
