@@ -138,7 +138,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (next.previous().number() >= 0) {"),
             new PlantedBug(
                     "no member collects the receipts for the records of an absent member",
-                    6,
+                    3,
                     "protocol/routing/Mesh.java",
                     "|| linkToOrigin(origin) == null && collectsForAbsent()",
                     "|| false"),
