@@ -127,7 +127,17 @@ final class ReceiptQueries implements Timed {
         return routes.collects(log.origin())
                 && (member == null
                         ? membership.removal(peer) == null
-                        : table.storedBy(member, log) < log.demand().expectedUpTo());
+                        : table.storedBy(member, log) < log.demand().expectedUpTo() && !waitsForRecords(peer, log));
+    }
+
+    /// Whether this node lacks records that the member has confirmed, or both lack the next ones. This can last as long
+    /// as another member is absent, and each answer would only repeat the receipt. A comparison shows the end.
+    private boolean waitsForRecords(Origin member, OriginLog log) {
+        Message.Receipt known = table.newest(member, log.origin());
+        long confirmed = known == null ? 0 : known.upTo().number();
+        return known != null
+                && (confirmed > log.received().number()
+                        || log.skipped().stream().anyMatch(gap -> gap.contains(confirmed + 1)));
     }
 
     /// While a member is missing, the origin can only announce a majority.
