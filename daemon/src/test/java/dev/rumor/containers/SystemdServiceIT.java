@@ -120,9 +120,10 @@ class SystemdServiceIT {
                 .filter(block -> block.text().contains("/etc/consul.d"))
                 .forEach(block -> sh("set -e\n" + block.text().replace("sudo ", "")));
 
-        await().untilAsserted(() -> assertThat(sh("rumor service list"))
-                .containsPattern("disk .* passing")
-                .containsPattern("process .* passing"));
+        await().ignoreException(Docker.CommandFailedException.class)
+                .untilAsserted(() -> assertThat(sh("rumor service list"))
+                        .containsPattern("disk .* passing")
+                        .containsPattern("process .* passing"));
     }
 
     private String sh(String script) {
