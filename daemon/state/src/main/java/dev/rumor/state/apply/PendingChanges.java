@@ -95,6 +95,9 @@ public final class PendingChanges {
         if (known != null) {
             pending.put(from, new Event.ChangesPending(from, 0, Math.min(after, known.upTo())));
             pending.put(to, new Event.ChangesPending(to, 0, known.upTo()));
+        } else {
+            // The node can have divided its log before it got the last report, which names only the former origin.
+            pending.put(to, new Event.ChangesPending(to, 0, follower.available(from)));
         }
     }
 
