@@ -884,8 +884,7 @@ public final class TcpHost implements NodeLoop {
         if (!closingConnections) {
             closingConnections = true;
             requests.endWaits();
-            peers.setStopReason();
-            var peersClosed = channels.closeAll();
+            var peersClosed = peers.closeAll();
             clients.closeAll(() -> peersClosed.addListener(done -> {
                 connectionsClosed = true;
                 finishStopIfDisconnected();

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -214,6 +215,27 @@ class TcpHostTest extends LinkedHostContract {
             await().until(() -> !node.events(Event.SendBufferDrained.class).isEmpty());
             socket.shutdownOutput();
             reader.interrupt();
+        }
+    }
+
+    /// A socket that receives data after it was closed discards what it has not sent.
+    @Test
+    void aPeerThatStillWritesGetsTheLastMessageOfAStoppingNode() throws IOException {
+        ScriptedNode node = ScriptedNode.of(event ->
+                event instanceof Event.StopRequested ? List.of(new Effect.Send(List.of(1L), LARGE)) : acceptAll(event));
+        TcpHost host = host(node, List.of());
+        try (Socket socket = new Socket()) {
+            socket.setReceiveBufferSize(1_024);
+            socket.connect(new InetSocketAddress(
+                    addressOf(host).host(), addressOf(host).port()));
+            socket.getOutputStream().write(PEER);
+            await().until(() -> !node.events(Event.Connected.class).isEmpty());
+
+            host.close();
+            socket.getInputStream().skipNBytes(Integer.BYTES);
+            write(socket, new Message.Ping(1));
+
+            assertThat(socket.getInputStream().readAllBytes()).hasSize(PeerCodec.encode(LARGE).length - Integer.BYTES);
         }
     }
 

@@ -21,11 +21,12 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.DuplexChannel;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -220,10 +221,19 @@ public final class Channels {
     }
 
     /// Closes each connection after its unsent data was sent, but after two seconds at the latest.
-    public Future<?> closeAll() {
+    public ChannelGroupFuture closeAll() {
+        return closeAll(Set.of());
+    }
+
+    /// @param awaited the connections that the remote host should close, see [#closeWithMessage]
+    public ChannelGroupFuture closeAll(Set<Channel> awaited) {
         isClosed = true;
         for (Channel each : all) {
-            each.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            if (awaited.contains(each)) {
+                closeWithMessage(each, Unpooled.EMPTY_BUFFER);
+            } else {
+                each.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            }
         }
         loop.schedule(() -> all.close(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return all.newCloseFuture();

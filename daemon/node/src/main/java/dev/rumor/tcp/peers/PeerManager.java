@@ -24,6 +24,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
+import io.netty.channel.group.ChannelGroupFuture;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /// Opens and closes connections to peers when the node requests it, and reports connections and messages to the
@@ -134,9 +136,13 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
         dialer.credentialsChanged();
     }
 
-    /// Sets the reason that is logged when the connections are closed.
-    public void setStopReason() {
+    /// The last message to each member announces the stop. Without it, the member would treat the stop as a fault.
+    public ChannelGroupFuture closeAll() {
         connections.all().forEach(each -> each.setCloseReason("this node is stopping"));
+        return channels.closeAll(connections.all().stream()
+                .filter(PeerConnection::isAccepted)
+                .map(each -> each.channel)
+                .collect(Collectors.toSet()));
     }
 
     // --- effects of the node
