@@ -25,11 +25,10 @@ import java.util.stream.Stream;
 
 /// A node never shows a value again that it has let expire. It shows a hidden value again only after news of its
 /// writer. Both also hold after a restart. Unless the own clock of the node shows that the value has expired, this
-/// needs
-/// a store that has completed its commits.
+/// needs a store that has completed its commits.
 final class ReappearanceChecker implements SimulationObserver {
 
-    /// A report remains news for this time, because the node also needs the report from the other end of a link.
+    /// A report or a new link remains news for this time, because the node needs the reports of both ends of a link.
     private static final long REPORT_NANOS = Duration.ofSeconds(1).toNanos();
 
     private record Reported(SimulatedHost host, String member) {}
@@ -199,6 +198,7 @@ final class ReappearanceChecker implements SimulationObserver {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Accept accept) {
                 heardOf(host, accept.name());
+                reportedAt.put(new Reported(host, accept.name()), simulation.now());
             } else if (effect instanceof Effect.SaveEntry(Member member)) {
                 heardOf(host, member.name());
             }
