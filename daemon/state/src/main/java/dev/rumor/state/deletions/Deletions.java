@@ -3,6 +3,7 @@ package dev.rumor.state.deletions;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Rank;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,11 +32,17 @@ public final class Deletions {
     public static final Deletions NONE = new Deletions(new TreeMap<>(), Horizon.NONE);
 
     private final SortedMap<Integer, Bucket> buckets;
+
+    /// The same buckets, because each local write searches its key.
+    private final Bucket[] byIndex = new Bucket[BUCKETS];
+
     private final Horizon horizon;
     private final long newest;
 
     private Deletions(SortedMap<Integer, Bucket> buckets, Horizon horizon) {
         this.buckets = buckets;
+        Arrays.fill(byIndex, Bucket.EMPTY);
+        buckets.forEach((index, bucket) -> byIndex[index] = bucket);
         this.horizon = horizon;
         this.newest = buckets.values().stream().mapToLong(Bucket::newest).reduce(horizon.any(), Math::max);
     }
@@ -103,7 +110,7 @@ public final class Deletions {
     }
 
     public Bucket bucket(int index) {
-        return buckets.getOrDefault(index, Bucket.EMPTY);
+        return byIndex[index];
     }
 
     long hash() {
