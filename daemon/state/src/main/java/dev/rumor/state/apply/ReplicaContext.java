@@ -3,13 +3,17 @@ package dev.rumor.state.apply;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.map.StateMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,6 +70,10 @@ public final class ReplicaContext {
     /// All members, including this one.
     public Stream<Member> members() {
         return status().members().stream().map(Status.MemberStatus::member);
+    }
+
+    public Set<Origin> memberOrigins() {
+        return members().map(Member::origin).collect(Collectors.toCollection(TreeSet::new));
     }
 
     public long nanos() {

@@ -191,7 +191,7 @@ public final class TrimHandover {
     }
 
     private List<StateRecordId> appliedPart(List<StateRecordId> positions) {
-        Set<Origin> members = context.members().map(Member::origin).collect(Collectors.toCollection(TreeSet::new));
+        Set<Origin> members = context.memberOrigins();
         return positions.stream()
                 .map(each -> !members.contains(each.origin()) && isAbandoned(each)
                         ? each

@@ -1,6 +1,5 @@
 package dev.rumor.state.sync;
 
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.LogFollower;
@@ -151,7 +150,7 @@ public final class CopyVerifier {
     /// and the other one may be slow. New members never pass the trimmed records of a former member. In a
     /// larger cluster, a third member can have replaced the write, so it needs the time to answer too.
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
-        Set<Origin> members = memberOrigins();
+        Set<Origin> members = context.memberOrigins();
         for (KeyEntry entry : unshared) {
             if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
                 lost.add(entry);
@@ -166,7 +165,7 @@ public final class CopyVerifier {
     /// The record of a copied entry can be lost, or can have moved to a branch. New members then wait for it and
     /// do not answer, so there may be no second map to compare.
     private void findWritesWithoutRecord(ReportedMap reported) {
-        Set<Origin> members = memberOrigins();
+        Set<Origin> members = context.memberOrigins();
         for (String key : reported.differingKeys()) {
             KeyEntry own = map.find(key);
             KeyEntry theirs = reported.entries().get(key);
@@ -178,10 +177,6 @@ public final class CopyVerifier {
                 suspect(own);
             }
         }
-    }
-
-    private Set<Origin> memberOrigins() {
-        return context.members().map(Member::origin).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// The rule of [#findLostWrites] for one map. That map can lack the value because of a deletion, so the repeat
