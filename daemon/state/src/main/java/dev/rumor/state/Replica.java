@@ -36,6 +36,7 @@ import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.cluster.TrimHandover;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.MapUsage;
 import dev.rumor.state.entry.Preparation;
@@ -486,8 +487,10 @@ public final class Replica {
         int before = map.entries().tombstones();
         if (phase().isTooSmall()) {
             tombstones.makeRoom(own);
+            List<KeyEntry> kept = returning.waiting(own);
             if (shortage.tryAgain()) {
                 context.emit(new ReplicaEffect.Cleared());
+                publish(map.write(kept), false);
             }
         } else if (context.may(Action.MAINTAIN)) {
             tombstones.update(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS));

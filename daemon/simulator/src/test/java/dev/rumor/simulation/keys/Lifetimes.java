@@ -11,8 +11,10 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Knows which values may have ended without a deletion.
 final class Lifetimes implements SimulationObserver {
@@ -27,6 +29,9 @@ final class Lifetimes implements SimulationObserver {
 
     /// The same for its last new origin with release 0.2.
     private final Map<SimulatedHost, Integer> writesBeforeOldRejoin = new HashMap<>();
+
+    /// The values that a rejoined host had not written again when it returned to release 0.2.
+    private final Set<KeyWrite> unrepeatedAtDowngrade = new HashSet<>();
 
     /// The latest time that any clock has shown.
     private long latestMillis;
@@ -62,7 +67,8 @@ final class Lifetimes implements SimulationObserver {
 
     private boolean hasLeft(KeyWrite write) {
         return write.index < writesBeforeLeaving.getOrDefault(write.host, 0)
-                || write.index < writesBeforeOldRejoin.getOrDefault(write.host, 0)
+                || (write.index < writesBeforeOldRejoin.getOrDefault(write.host, 0)
+                                || unrepeatedAtDowngrade.contains(write))
                         && simulation.exemptions().allow(Exemption.OLDER_RELEASE);
     }
 
@@ -106,6 +112,14 @@ final class Lifetimes implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
+            if (effect instanceof Effect.OpenOrigin(Origin own) && host.runsRelease02()) {
+                host.replica().map().stream("")
+                        .filter(entry -> entry.writer().name().equals(own.name())
+                                && !entry.writer().equals(own))
+                        .filter(entry -> entry.lifetime().isWhileUp() && history.collects(entry.key()))
+                        .map(history::find)
+                        .forEach(unrepeatedAtDowngrade::add);
+            }
             if (endsValues(host, effect)) {
                 (effect instanceof Effect.OpenOrigin ? writesBeforeOldRejoin : writesBeforeLeaving)
                         .put(host, history.all().size());

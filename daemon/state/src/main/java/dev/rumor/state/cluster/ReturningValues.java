@@ -201,11 +201,17 @@ public final class ReturningValues {
         origins.removeIf(origin -> !origin.equals(own)
                 && !follower.isBehind(origin)
                 && context.map().whileUpValues(origin).isEmpty());
+        return waiting(own).stream()
+                .map(entry -> Draft.repeat(entry, context.status().clusterVersion()))
+                .toList();
+    }
+
+    /// The values that this node has yet to write again. No other map has them.
+    public List<KeyEntry> waiting(Origin own) {
         return origins.stream()
                 .filter(origin -> !origin.equals(own))
                 .flatMap(origin -> context.map().whileUpValues(origin).stream())
                 .filter(this::returns)
-                .map(entry -> Draft.repeat(entry, context.status().clusterVersion()))
                 .toList();
     }
 }
