@@ -40,6 +40,7 @@ public final class CopyVerifier {
 
     private final ReplicaContext context;
     private final StateMap map;
+    private final ConcurrentDeletions concurrent;
     private final LogFollower follower;
 
     /// The progress of the members that have answered in this round.
@@ -69,6 +70,7 @@ public final class CopyVerifier {
     public CopyVerifier(ReplicaContext context, LogFollower follower) {
         this.context = context;
         this.map = context.map();
+        this.concurrent = new ConcurrentDeletions(map);
         this.follower = follower;
         // The previous process can have ended between an unconfirmed copy and its deletions.
         this.lacksDeletions = context.options().verifiesCopies();
@@ -81,6 +83,7 @@ public final class CopyVerifier {
                 .removeIf(each -> !isCurrent(each.entry)
                         || !MapAgreement.isNewer(each.entry, reported.entries().get(each.entry.key())));
         findWritesWithoutRecord(reported);
+        concurrent.received(reported);
         takeOwnTimestamp(reported);
         if (!context.status().clusterVersion().isBefore(ClusterVersion.V0_5)) {
             map.followRemovals(reported.progress().removedTimestamp());
@@ -102,6 +105,7 @@ public final class CopyVerifier {
             follower.copyConfirmed();
         }
         events.addAll(endValuesThatTheirWriterLacks(reported));
+        concurrent.addConflicts(events);
         if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
             previous = reported;
         }
@@ -138,7 +142,7 @@ public final class CopyVerifier {
         waiting = agreement.isComplete() ? agreement : null;
         deadline = context.nanos() + AWAIT_NANOS;
         events.addAll(map.write(agreement.accepted()));
-        events.addAll(agreement.conflicts());
+
         events.addAll(map.deleteMissing(agreement.missing()));
         if (first != second) {
             findLostWrites(agreement.unshared(), first.progress(), second.progress());

@@ -5,7 +5,6 @@ import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
-import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
@@ -37,7 +36,6 @@ final class MapAgreement {
     private final List<KeyEntry> accepted = new ArrayList<>();
     private final List<KeyEntry> missing = new ArrayList<>();
     private final List<KeyEntry> unshared = new ArrayList<>();
-    private final List<StateEvent> conflicts = new ArrayList<>();
 
     /// The last record of each origin that only one member has reported.
     private final TreeMap<Origin, Long> awaited = new TreeMap<>();
@@ -115,7 +113,6 @@ final class MapAgreement {
                             || first.deletions().covers(own)
                             || second.deletions().covers(own))) {
                 missing.add(own);
-                findConflict(own, first.deletions().covers(own) ? first : second);
             }
         } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
             accept(own, ofFirst.merge(ofSecond));
@@ -125,16 +122,6 @@ final class MapAgreement {
             checkUnconfirmed(own, ofFirst, first, second);
         } else {
             checkUnconfirmed(own, ofSecond, second, first);
-        }
-    }
-
-    private void findConflict(KeyEntry own, ReportedMap deleting) {
-        Deletion deletion = deleting.deletions().covering(own);
-        if (deletion != null
-                && !own.isTombstone()
-                && !deletion.isTiedWith(own)
-                && !deleting.progress().hasSeen(own.version())) {
-            conflicts.add(new StateEvent.Conflict(own, deletion.describe(own.key())));
         }
     }
 
@@ -239,11 +226,6 @@ final class MapAgreement {
     /// The entries of this node that both members have deleted.
     List<KeyEntry> missing() {
         return missing;
-    }
-
-    /// The [#missing] values that the deleting member had not seen.
-    List<StateEvent> conflicts() {
-        return conflicts;
     }
 
     /// The entries of this node that are newer than those of both members.

@@ -3,10 +3,14 @@ package dev.rumor.state.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.state.TestNode;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.WriterState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,6 +26,34 @@ class UnconfirmedEntriesTest {
         reported.merge("a", "z", List.of(writer.map.find("key")), writer.map.progress());
         reported.advance(writer.map.progress());
         return new MapAgreement(own, reported, new ReportedMap("other", own), Set.of(), _ -> 0, _ -> false);
+    }
+
+    @Test
+    void a_conflict_with_a_deletion_is_reported_once_when_the_deletion_is_confirmed() {
+        writer.write(Draft.put("key", new byte[1]));
+        KeyEntry value = writer.map.find("key");
+        TestNode deleting = new TestNode("deleting");
+        deleting.delete("key");
+        deleting.delete("key");
+        ReportedMap reported = new ReportedMap("deleting", writer.map);
+        reported.merge("a", "z", List.of(), deleting.map.progress());
+        reported.mergeDeletions(
+                Deletions.NONE.withTombstones(List.of(deleting.map.find("key"))).buckets(),
+                List.of(),
+                deleting.map.progress());
+        reported.advance(deleting.map.progress());
+        ConcurrentDeletions concurrent = new ConcurrentDeletions(writer.map);
+        List<StateEvent> events = new ArrayList<>();
+
+        concurrent.received(reported);
+        concurrent.addConflicts(events);
+        assertThat(events).isEmpty();
+
+        concurrent.received(new ReportedMap("informed", writer.map));
+        writer.map.deleteMissing(List.of(value));
+        concurrent.addConflicts(events);
+        concurrent.addConflicts(events);
+        assertThat(events).map(each -> ((StateEvent.Conflict) each).lost()).containsExactly(value);
     }
 
     @Test
