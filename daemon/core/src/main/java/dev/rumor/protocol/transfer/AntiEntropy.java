@@ -42,6 +42,9 @@ public final class AntiEntropy implements Timed {
     /// Added to the hash of a digest that must not count as a receipt.
     private static final int UNCONFIRMED = 1;
 
+    /// A member finds another parent within this time. The rounds find changes that it has missed for longer.
+    private static final long MAX_DETACHED_MILLIS = 30_000;
+
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -138,9 +141,12 @@ public final class AntiEntropy implements Timed {
         context.send(link, new Message.Entries(entries, false));
     }
 
-    /// Sends the last changes of the member list to a peer that gets the next ones from this node.
+    /// Sends the last changes of the member list to a peer that gets the next ones from this node. The handshake
+    /// has compared the earlier ones, but a link to a backup parent has carried none since.
     public void sendRecentEntries(Link link) {
-        List<Entry> changes = membership.changesAfter(context.wallMillis() - Membership.DELIVERY_MILLIS);
+        long missedMillis =
+                Math.min(Duration.ofNanos(context.now() - link.connectedAt()).toMillis(), MAX_DETACHED_MILLIS);
+        List<Entry> changes = membership.changesAfter(context.wallMillis() - missedMillis - Membership.DELIVERY_MILLIS);
         if (!changes.isEmpty()) {
             context.send(link, new Message.Entries(changes, false));
         }

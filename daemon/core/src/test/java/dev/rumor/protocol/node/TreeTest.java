@@ -69,6 +69,22 @@ class TreeTest extends BothVersions {
     }
 
     @Test
+    void a_new_child_gets_the_entries_that_have_changed_since_it_has_connected() {
+        startAsRoot();
+        peers.connect(B);
+        peers.sendEntries(B, younger(C));
+        peers.host.handle(new Event.EvictRequested(1, A.name(), true, ""));
+        peers.pass(5);
+        peers.host.effects.clear();
+
+        peers.send(B, CHILD);
+
+        assertThat(peers.sentTo(B, Message.Entries.class))
+                .flatMap(Message.Entries::entries)
+                .anyMatch(Removal.class::isInstance);
+    }
+
+    @Test
     void the_last_commit_of_a_flood_is_announced_without_the_usual_delay() {
         Settings.Retention small = new Settings.Retention(50_000, 100_000, Duration.ZERO, Settings.WhenFull.REFUSE);
         peers = new ScriptedPeers(TestHost.started(tree.withRetention(small)));
