@@ -79,11 +79,29 @@ final class Conflicts {
     /// A deletion has won against a write that its map had not applied. Both were concurrent, unless the
     /// tombstone had to leave the map before the writes that it had replaced.
     static void deleted(@Nullable KeyEntry known, KeyEntry lost, Deletion deletion, List<StateEvent> events) {
-        boolean wasSeen = known != null && new Writes(0, known.writes().newest()).covers(lost.version());
+        boolean wasSeen = known != null && names(known, lost);
         boolean hasEnded = deletion.isTiedWith(lost) && !lost.lifetime().isPermanent();
         if (!wasSeen && !hasEnded) {
             events.add(new StateEvent.Conflict(lost, deletion.describe(lost.key())));
         }
+    }
+
+    /// The time in a [copied deletion][KeyEntry#isCopiedDeletion] covers all older writes, also those that nobody has
+    /// seen. Only the progress of its source shows the difference.
+    static void copyingDeletion(@Nullable KeyEntry own, KeyEntry copied, MapProgress source, List<StateEvent> events) {
+        if (own != null
+                && !own.isTombstone()
+                && copied.isCopiedDeletion()
+                && copied.compareOrder(own) > 0
+                && !source.hasSeen(own.version())
+                && !copied.conflictsWith(own)
+                && !names(copied, own)) {
+            events.add(new StateEvent.Conflict(own, copied));
+        }
+    }
+
+    private static boolean names(KeyEntry entry, KeyEntry write) {
+        return new Writes(0, entry.writes().newest()).covers(write.version());
     }
 
     void bypassed(Origin origin, long after, long upTo) {

@@ -638,7 +638,9 @@ public final class StateMap implements CopyTarget {
             }
         }
         for (KeyEntry entry : content) {
-            if (absences.needsCopy(update.changed.get(entry.key()), entry, other)) {
+            KeyEntry own = update.changed.get(entry.key());
+            if (absences.needsCopy(own, entry, other)) {
+                Conflicts.copyingDeletion(own, entry, other, update.events);
                 update.copy(entry);
             }
         }

@@ -25,7 +25,7 @@ final class ConcurrentDeletions {
 
     /// Call this before the report changes the map.
     void received(ReportedMap reported) {
-        expected.values().removeIf(each -> !isStored(each.lost(), false));
+        expected.values().removeIf(each -> !isValue(each.lost()));
         for (String key : reported.differingKeys()) {
             KeyEntry own = map.find(key);
             if (own != null && !own.isTombstone() && !reported.progress().hasSeen(own.version())) {
@@ -37,11 +37,15 @@ final class ConcurrentDeletions {
         }
     }
 
-    private boolean isStored(KeyEntry entry, boolean asTombstone) {
+    private boolean isValue(KeyEntry entry) {
         KeyEntry current = map.find(entry.key());
-        return current != null
-                && current.isTombstone() == asTombstone
-                && current.version().equals(entry.version());
+        return current != null && !current.isTombstone() && current.version().equals(entry.version());
+    }
+
+    /// The map itself finds the conflicts with ordinary writes.
+    private boolean isDeletedByCopy(KeyEntry entry) {
+        KeyEntry current = map.find(entry.key());
+        return current != null && current.isCopiedDeletion();
     }
 
     /// @param events what the report has changed; gets the conflicts that it lacks
@@ -54,6 +58,6 @@ final class ConcurrentDeletions {
                                 each.lost().version().equals(conflict.lost().version()) ? null : each);
             }
         }
-        expected.values().stream().filter(each -> isStored(each.lost(), true)).forEach(events::add);
+        expected.values().stream().filter(each -> isDeletedByCopy(each.lost())).forEach(events::add);
     }
 }

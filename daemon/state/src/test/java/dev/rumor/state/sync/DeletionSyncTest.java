@@ -83,6 +83,21 @@ class DeletionSyncTest {
     }
 
     @Test
+    void a_copied_deletion_of_a_newer_value_does_not_hide_a_conflict() {
+        TestNode first = new TestNode("first");
+        TestNode second = new TestNode("second");
+        first.put("key", "unseen");
+        second.now++;
+        second.put("key", "newer");
+        second.map.deleteMissing(List.of(second.map.find("key")));
+
+        first.syncFrom(second);
+
+        assertThat(first.get("key")).isNull();
+        assertThat(first.conflicts()).singleElement().asString().contains("unseen");
+    }
+
+    @Test
     void a_write_that_the_deleting_member_has_given_up_loses_a_reported_conflict() {
         member.map.giveUp(absent.origin, absent.map.applied(absent.origin));
 
