@@ -469,6 +469,9 @@ public final class Replica {
         follower.readNext();
         follower.reportStoppedLogs();
         boolean hasAllKeys = context.may(Action.MAINTAIN) && !catchUp.needsCopy();
+        if (context.isLogWritable()) {
+            records.followFormerRecords();
+        }
         if (hasAllKeys && context.isLogWritable()) {
             records.repeatUnlessWriting(returning.afterReadmissions(status));
             Set<Origin> expired = members.expired(status);

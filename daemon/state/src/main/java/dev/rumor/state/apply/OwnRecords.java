@@ -28,6 +28,9 @@ public final class OwnRecords {
     /// The first of these timestamps at the last announcement, or 0.
     private long oldestUnapplied;
 
+    /// The last of these timestamps when the node got its origin, or 0.
+    private long lastOfFormerOrigin;
+
     /// The timestamps of the unapplied records for which [#isAwaited] is true.
     private final TreeSet<Long> awaited = new TreeSet<>();
 
@@ -47,8 +50,14 @@ public final class OwnRecords {
 
     public void opened(Origin own) {
         origin = own;
-        if (!unapplied.isEmpty()) {
-            // Each of these records can be in the log of either origin. This one follows all of them.
+        lastOfFormerOrigin = unapplied.isEmpty() ? 0 : unapplied.lastKey();
+        followFormerRecords();
+    }
+
+    /// A record from before a rejoin can be in the log of either origin, so only a later record shows that it is
+    /// finished. Call this regularly, because the node can reject that one.
+    public void followFormerRecords() {
+        if (!unapplied.isEmpty() && unapplied.lastKey() <= lastOfFormerOrigin) {
             append(writes.announcement(time.getAsLong()));
         }
     }
