@@ -222,11 +222,11 @@ public final class Channels {
 
     /// Closes each connection after its unsent data was sent, but after two seconds at the latest.
     public ChannelGroupFuture closeAll() {
-        return closeAll(Set.of());
+        return closeAllAwaiting(Set.of());
     }
 
     /// @param awaited the connections that the remote host should close, see [#closeWithMessage]
-    public ChannelGroupFuture closeAll(Set<Channel> awaited) {
+    public ChannelGroupFuture closeAllAwaiting(Set<Channel> awaited) {
         isClosed = true;
         for (Channel each : all) {
             if (awaited.contains(each)) {

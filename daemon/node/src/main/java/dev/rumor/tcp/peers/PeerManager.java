@@ -139,7 +139,7 @@ public final class PeerManager implements PeerHandler.Events, PeerDialer.Network
     /// The last message to each member announces the stop. Without it, the member would treat the stop as a fault.
     public ChannelGroupFuture closeAll() {
         connections.all().forEach(each -> each.setCloseReason("this node is stopping"));
-        return channels.closeAll(connections.all().stream()
+        return channels.closeAllAwaiting(connections.all().stream()
                 .filter(PeerConnection::isAccepted)
                 .map(each -> each.channel)
                 .collect(Collectors.toSet()));

@@ -27,8 +27,6 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
 
     static final int MAX_WRITER = (1 << 14) - 1;
 
-    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(Deletion::sha256);
-
     /// Like [KeyEntry#compareOrder], without the record id.
     private static final Comparator<Deletion> ORDER = Comparator.comparingLong(Deletion::rankTimestamp)
             .thenComparingLong(Deletion::rankStep)
@@ -49,12 +47,8 @@ public record Deletion(long key, long timestamp, long rankTimestamp, long rankSt
     /// The first 8 bytes of SHA-256. With a simple hash, a client could construct a key whose deletion affects a key
     /// that it may not write.
     static long hash(String key) {
-        return Decoder.fixed(SHA_256.get().digest(key.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static MessageDigest sha256() {
         try {
-            return MessageDigest.getInstance("SHA-256");
+            return Decoder.fixed(MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JVM has SHA-256", e);
         }
