@@ -156,6 +156,8 @@ public final class CopyVerifier {
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
         Set<Origin> members = context.memberOrigins();
         for (KeyEntry entry : unshared) {
+            // The time also counts while the members still wait for the record. They can give it up much later.
+            unreportedSince(entry);
             if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
                 lost.add(entry);
             } else if (first.includes(entry.version())
@@ -200,9 +202,12 @@ public final class CopyVerifier {
                 && reported.progress().includes(entry.version());
     }
 
+    private long unreportedSince(KeyEntry entry) {
+        return suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, context.nanos())).since;
+    }
+
     private void suspect(KeyEntry entry) {
-        long since = suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, context.nanos())).since;
-        if (context.nanos() - since >= LOST_NANOS) {
+        if (context.nanos() - unreportedSince(entry) >= LOST_NANOS) {
             lost.add(entry);
         }
     }

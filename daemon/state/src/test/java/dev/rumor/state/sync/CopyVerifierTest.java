@@ -358,6 +358,22 @@ class CopyVerifierTest {
     }
 
     @Test
+    void aWriteThatNobodyHasReportedForLongIsRepeatedInTheFirstComparisonAfterAMemberGivesItUp() {
+        writer.put("key", "newer");
+        victim.receiveAll(writer);
+        trim(writer);
+        writer.use(TestNode.restart(honest.map));
+        connect(honest, attacker, writer);
+        runSeconds(90);
+        assertThat(repeated).isEmpty();
+
+        List.of(honest, attacker).forEach(each -> each.map.skip(writer.origin, victim.map.applied(writer.origin)));
+        runSeconds(31);
+
+        assertThat(repeated).containsOnly("key");
+    }
+
+    @Test
     void itAlsoDoesSoIfAllButOneMemberWaitForTheWrite() {
         version = ClusterVersion.V0_5;
         writer.put("key", "newer");
