@@ -43,7 +43,7 @@ class SwarmIT {
 
     @Test
     void rolloutsKeepTheirGuaranteesDuringFaults() throws InterruptedException {
-        Swarm swarm = new Swarm(1, 1 + SEEDS / 2, Set.of(Feature.UNSTAGED), TRACES);
+        Swarm swarm = new Swarm(1, 1 + SEEDS, Set.of(Feature.UNSTAGED), TRACES);
 
         swarm.run(2, () -> false);
 
