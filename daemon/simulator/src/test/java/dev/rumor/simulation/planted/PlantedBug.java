@@ -41,7 +41,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.deliveredUpTo(Math.min(log.delivered(), upTo.number()));"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    151,
+                    13,
                     "protocol/members/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
