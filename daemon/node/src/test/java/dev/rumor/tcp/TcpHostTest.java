@@ -218,7 +218,7 @@ class TcpHostTest extends LinkedHostContract {
         }
     }
 
-    /// A socket that receives data after it was closed discards what it has not sent.
+    /// If data arrives at a closed socket, the kernel resets the connection and discards the unsent bytes.
     @Test
     void aPeerThatStillWritesGetsTheLastMessageOfAStoppingNode() throws IOException {
         ScriptedNode node = ScriptedNode.of(event ->
