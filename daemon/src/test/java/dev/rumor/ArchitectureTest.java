@@ -52,6 +52,7 @@ class ArchitectureTest {
             "schema",
             "net",
             "security",
+            "access",
             "tcp",
             "maelstrom",
             "http",
@@ -87,24 +88,26 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage net wire state protocol client.text
         security   | security api client
-        tcp        | tcp usage doctor history rollouts services requests api net \
+            access     | access security history api wire storage protocol client
+        tcp        | tcp access usage doctor history rollouts services requests api net \
                      security host wire storage protocol client
         history    | history api net storage state protocol client
         host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
-        backup     | backup history api host storage state protocol client
-        requests   | requests usage schema doctor backup history rollouts services api security \
+        backup     | backup access history api host storage state protocol client
+        requests   | requests access usage schema doctor backup history rollouts services api security \
                      host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts usage services api net security host wire state protocol client
-        doctor     | doctor api security host wire state protocol client
+        doctor     | doctor access api security host wire state protocol client
         usage      | usage api net host wire storage state protocol client
         schema     | schema api state client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node history services requests api security settings tcp host wire storage state protocol client
+        node       | node access history services requests api security settings \
+                         tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client

@@ -29,6 +29,7 @@ public record Finding(Severity severity, String kind, String member, String mess
             "watcher",
             "late_write",
             "deletions",
+            "access",
             "unknown");
 
     /// In ascending order. An unknown state can hide a critical one, so it ranks above a warning.

@@ -863,6 +863,18 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     // --- the cluster
 
+    /// Grants, lists and revokes access. This needs the right `admin` and the cluster version 0.5.
+    public AccessClient access() {
+        return new AccessClient(options.credentials(), access -> {
+            ClientRequest.Builder request = ClientRequest.newBuilder().setAccess(access);
+            return VersionExchange.requiring(
+                            "'rumor access'",
+                            address,
+                            () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.ACCESS))
+                    .getAccess();
+        });
+    }
+
     /// The members of the cluster, ordered by name, including the daemon itself.
     public List<Member> members() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setMembers(MembersRequest.getDefaultInstance());

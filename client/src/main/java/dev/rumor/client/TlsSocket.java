@@ -108,7 +108,9 @@ final class TlsSocket {
         List<Handshake.Proof> own =
                 token.stream().map(each -> each.key().prove(statement)).toList();
         byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
-        if (refusal.length > 0) {
+        if (Arrays.equals(refusal, Encoding.utf8(Handshake.NOT_READY))) {
+            throw RumorException.refused(ErrorCode.NOT_READY, Handshake.NOT_READY, 0, true);
+        } else if (refusal.length > 0) {
             throw RumorException.of(
                     ErrorCode.DENIED, "the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
         }

@@ -2,6 +2,7 @@ package dev.rumor.http;
 
 import dev.rumor.api.Authenticator;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
@@ -114,8 +115,14 @@ final class AccessControl {
         if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             throw unauthorized("invalid Authorization header: it must be 'Bearer VALUE'");
         }
+        // In the other order, the grants could arrive between the two calls.
+        boolean awaitsGrants = security.awaitsGrants();
         return security.rightsOfBearer(header.substring(BEARER.length()).strip())
-                .orElseThrow(() -> unauthorized("unknown token: it is not in the access file of this node"));
+                .orElseThrow(
+                        () -> awaitsGrants
+                                ? new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY)
+                                : unauthorized(
+                                        "unknown token: it is revoked or expired, or has neither a grant nor a line in the access file"));
     }
 
     /// Only pages are redirected. A program that followed a redirect would continue to send its token unencrypted.

@@ -94,6 +94,7 @@ final class GossipEncoder {
                     Message.InTransit _,
                     Message.Query _,
                     Message.QueryAnswer _,
+                    Message.AccessSync _,
                     Message.Claim _,
                     Message.Relayed _,
                     Message.Checkpoint _,

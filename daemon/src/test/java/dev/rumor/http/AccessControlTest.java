@@ -20,6 +20,12 @@ import org.junit.jupiter.api.Test;
 class AccessControlTest {
 
     private static final class NoClients implements Authenticator {
+
+        @Override
+        public boolean awaitsGrants() {
+            return false;
+        }
+
         @Override
         public SslContext httpsContext() {
             throw new UnsupportedOperationException();

@@ -63,6 +63,7 @@ class GossipCodecTest {
             Message.InTransit.class,
             Message.Query.class,
             Message.QueryAnswer.class,
+            Message.AccessSync.class,
             Message.Claim.class,
             Message.Relayed.class,
             Message.Checkpoint.class,

@@ -25,8 +25,10 @@ public interface BackupContent {
 
     /// @param whileUpValues the number of values that have ended with their members
     /// @param abortedRollouts the ids of the rollouts that were open
+    /// @param statements the number of grants and revocations
     /// @param cluster a new name for the cluster; empty in a dry run
-    record Restored(BackupSummary backup, long whileUpValues, List<String> abortedRollouts, String cluster) {}
+    record Restored(
+            BackupSummary backup, long whileUpValues, List<String> abortedRollouts, int statements, String cluster) {}
 
     /// Returns the name that a daemon would use.
     ///

@@ -39,6 +39,7 @@ public final class ClientCommands {
         commands.put("doctor", () -> new DoctorCommand(stdio).spec());
         commands.put("leave", () -> new LeaveCommand(stdio).spec());
         commands.put("evict", () -> new EvictCommand(stdio).spec());
+        commands.put("access", () -> AccessCommands.spec(stdio));
         commands.put("init", () -> new InitCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
         commands.put("token", () -> new TokenCommand(stdio, System.getenv()).spec());

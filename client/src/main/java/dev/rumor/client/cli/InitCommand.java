@@ -66,7 +66,7 @@ final class InitCommand implements Callable<Integer> {
                 .option(named("--as", "NAME", "Also add this client."), Rights::parseName, value -> client = value)
                 .option(
                         named("--allow", "RIGHTS", "Add these rights to the client, see 'rumor token --help'."),
-                        TokenCommand::parseRights,
+                        Rights::normalise,
                         value -> rights = value)
                 .option(
                         named("--bearer-file", "FILE", "Like --metrics-token, but for the client of --as."),

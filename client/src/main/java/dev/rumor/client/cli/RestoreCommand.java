@@ -163,6 +163,8 @@ public final class RestoreCommand implements Callable<Integer> {
             restored = backups.restore(file, path, chosen, dryRun, progress::advance);
         }
         BackupSummary backup = restored.backup();
+        stdio.printError(
+                "revocations after the backup are missing; with security, check 'rumor access list', and repeat them");
         BackupText.warnIfOutOfContact(backup, stdio);
         if (json) {
             JsonObject result = BackupText.json(backup);
@@ -171,7 +173,8 @@ public final class RestoreCommand implements Callable<Integer> {
             }
             result.put("name", chosen)
                     .put("skipped", restored.whileUpValues())
-                    .put("aborted", restored.abortedRollouts());
+                    .put("aborted", restored.abortedRollouts())
+                    .put("statements", restored.statements());
             stdio.out().println(result);
             return;
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 final class TokenCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "Print a new token for a client.",
+        "Print a new token for the access file, such as that of an admin. See also 'rumor access'.",
         "",
         "Save it in a file that only the client can read, and pass the file with --token-file. A daemon accepts the "
                 + "token if its access file has a line with the id of the token. The command adds this line to "
@@ -40,6 +40,9 @@ final class TokenCommand implements Callable<Integer> {
                 + "does not contain the secret.",
         ""
     };
+
+    static final String RIGHTS = "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX, "
+            + "register SERVICE, discover SERVICE, external NODE, metrics";
 
     private final Stdio stdio;
     private final Map<String, String> environment;
@@ -61,14 +64,7 @@ final class TokenCommand implements Callable<Integer> {
     CommandSpec spec() {
         spec = new CommandBuilder("token", this, DESCRIPTION)
                 .option(named("--as", "NAME", "Name of the client."), Rights::parseName, value -> name = value)
-                .option(
-                        named(
-                                "--allow",
-                                "RIGHTS",
-                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX, "
-                                        + "register SERVICE, discover SERVICE, external NODE, metrics, admin."),
-                        TokenCommand::parseRights,
-                        value -> rights = value)
+                .option(named("--allow", "RIGHTS", RIGHTS + ", admin."), Rights::normalise, value -> rights = value)
                 .option(
                         named("--access-file", "FILE", "Add the client to this file."),
                         UserText::path,
@@ -95,15 +91,6 @@ final class TokenCommand implements Callable<Integer> {
                         value -> renewed = value)
                 .spec();
         return spec;
-    }
-
-    static String parseRights(String text) {
-        List<String> words = List.of(text.strip().split("\\s+"));
-        Rights.parseRules(words);
-        if (words.stream().anyMatch(word -> word.startsWith("#"))) {
-            throw new IllegalArgumentException("a topic or a prefix cannot start with #, which starts a comment");
-        }
-        return String.join(" ", words);
     }
 
     @Override

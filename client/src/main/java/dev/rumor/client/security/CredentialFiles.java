@@ -32,11 +32,13 @@ public final class CredentialFiles {
     ///
     /// @throws IOException with a sentence for the user
     public static List<List<String>> readWords(Path file, String kind) throws IOException {
-        return read(file, kind)
-                .lines()
-                .map(line -> Stream.of(Utf8.withoutMark(line).strip().split("\\s+"))
-                        .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
-                        .toList())
+        return read(file, kind).lines().map(CredentialFiles::words).toList();
+    }
+
+    /// The words of one line, without its comment.
+    public static List<String> words(String line) {
+        return Stream.of(Utf8.withoutMark(line).strip().split("\\s+"))
+                .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
                 .toList();
     }
 

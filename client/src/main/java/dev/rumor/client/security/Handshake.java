@@ -20,6 +20,9 @@ import javax.net.ssl.SSLException;
 /// key of each secret. A client proves the key of its token, or nothing if it has a certificate.
 public final class Handshake {
 
+    /// The only refusal after which a client should try again.
+    public static final String NOT_READY = "the node is not ready: it does not know the grants of its cluster yet";
+
     public static final String TLS_VERSION = "TLSv1.3";
     public static final int MAX_MESSAGE_BYTES = 1_024;
 

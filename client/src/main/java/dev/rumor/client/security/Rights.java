@@ -92,6 +92,18 @@ public record Rights(String name, List<Rule> rules) {
         return rules;
     }
 
+    /// Checks rights that a user has typed, and separates their words by single spaces.
+    ///
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static String normalise(String text) {
+        List<String> words = List.of(text.strip().split("\\s+"));
+        parseRules(words);
+        if (words.stream().anyMatch(word -> word.startsWith("#"))) {
+            throw new IllegalArgumentException("a topic or a prefix cannot start with #, which starts a comment");
+        }
+        return String.join(" ", words);
+    }
+
     private static Rule parseRule(Action action, String pattern) {
         boolean hasStar = pattern.endsWith("*");
         String text = hasStar ? pattern.substring(0, pattern.length() - 1) : pattern;

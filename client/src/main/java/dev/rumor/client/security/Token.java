@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,16 @@ public final class Token {
 
         public static Trust ofKeys(List<String> keys) {
             return new Trust(keys, List.of(), "");
+        }
+
+        /// Identifies a cluster in an [AccessStatement]. Its name alone would not, because many have the default.
+        public List<String> clusterIds(String name) {
+            return Stream.concat(
+                            keys.stream().map(Encoding::utf8),
+                            authorities.stream().map(each -> each.getPublicKey().getEncoded()))
+                    .map(key -> Encoding.text(Arrays.copyOf(Encoding.hash("cluster", Encoding.utf8(name), key), 12)))
+                    .distinct()
+                    .toList();
         }
 
         /// @throws CertificateException with a sentence for the user if the node is not trusted

@@ -14,6 +14,9 @@ public interface Authenticator {
     /// Empty if the token is unknown.
     Optional<Rights> rightsOfBearer(String bearer);
 
+    /// Whether the node is new, so that an unknown token may be a valid one.
+    boolean awaitsGrants();
+
     /// Empty if the client has no known certificate.
     Optional<Rights> rightsOfCertificate(SSLSession session);
 

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
@@ -18,8 +19,10 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.AccessList;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.AccessStatement;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -99,6 +102,16 @@ public interface Session {
     History history();
 
     Schemas schemas();
+
+    /// Needs the right `admin`, security, and the cluster version 0.5.
+    ///
+    /// @param name a name or an id; empty for all clients
+    CompletableFuture<AccessList> listAccess(String name);
+
+    /// Adds all statements or none, and passes them to the members. It has the conditions of [#listAccess].
+    ///
+    /// @param revokedName a name that should have no token left; may be empty
+    CompletableFuture<AccessResult> changeAccess(List<AccessStatement> statements, String revokedName);
 
     /// Begins nothing until the first part is requested.
     BackupStream backup();

@@ -9,6 +9,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.BackupContent;
 import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.entry.Change;
@@ -35,6 +36,8 @@ final class BackupFile {
     /// Receives the content in the order of the file. It counts only when [BackupFile#read] has returned.
     interface Visitor {
         default void header(Header header) {}
+
+        default void statement(AccessStatement statement) {}
 
         default void deletions(int index, Bucket bucket) {}
 
@@ -113,7 +116,10 @@ final class BackupFile {
         Block block = input.nextBlock();
         Header header = BackupFormat.decodeHeader(block.expect(BackupFormat.HEADER));
         visitor.header(header);
-        for (block = input.nextBlock(); block.kind() == BackupFormat.DELETIONS; block = input.nextBlock()) {
+        for (block = input.nextBlock(); block.kind() == BackupFormat.STATEMENT; block = input.nextBlock()) {
+            visitor.statement(BackupFormat.decodeStatement(block.content()));
+        }
+        for (; block.kind() == BackupFormat.DELETIONS; block = input.nextBlock()) {
             Map.Entry<Integer, Bucket> bucket = BackupFormat.decodeBucket(block.content());
             visitor.deletions(bucket.getKey(), bucket.getValue());
         }
@@ -218,7 +224,7 @@ final class BackupFile {
                 ByteBuffer head = ByteBuffer.wrap(read(BackupFormat.BLOCK_HEAD_BYTES));
                 int kind = Byte.toUnsignedInt(head.get());
                 long length = Integer.toUnsignedLong(head.getInt());
-                if (kind % 2 == 1 && kind > BackupFormat.END) {
+                if (kind % 2 == 1 && kind > BackupFormat.STATEMENT) {
                     throw needsNewerRelease("a block of the kind " + kind);
                 } else if (length > BackupFormat.MAX_BLOCK_BYTES) {
                     throw new InvalidStateException("a block has " + Quantity.number(length)

@@ -3,6 +3,7 @@ package dev.rumor.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.rumor.client.BackupSummary;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.deletions.Deletions;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 /// Defines every byte of a backup file:
 ///
 /// ```
-/// file  = "RUMORBAK" version:1 HEADER DELETIONS* ENTRY* WRITE* END sha256:32
+/// file  = "RUMORBAK" version:1 HEADER STATEMENT* DELETIONS* ENTRY* WRITE* END sha256:32
 /// block = kind:1 length:4 content
 /// ```
 ///
@@ -52,6 +53,9 @@ final class BackupFormat {
 
     // The kinds of blocks, in their order in the file.
     static final int HEADER = 1;
+    /// A grant or a revocation. The kind is odd, because a release that skipped it would accept revoked tokens.
+    static final int STATEMENT = 9;
+
     static final int DELETIONS = 2;
     static final int ENTRY = 3;
     static final int WRITE = 5;
@@ -131,6 +135,20 @@ final class BackupFormat {
                 new MapProgress(origins, block.timestamp(), ForgottenOrigins.decode(block), LostRecords.decode(block));
         return new Header(
                 node, millis, outOfContact, block.hasMore() ? progress.with(Horizon.decode(block)) : progress);
+    }
+
+    // --- STATEMENT
+
+    static Encoder encode(AccessStatement statement) {
+        return new Encoder().bytes(statement.encoded().toByteArray());
+    }
+
+    static AccessStatement decodeStatement(byte[] content) throws InvalidStateException {
+        try {
+            return new AccessStatement(new Decoder(content).bytes());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidStateException(String.valueOf(invalid.getMessage()));
+        }
     }
 
     // --- DELETIONS

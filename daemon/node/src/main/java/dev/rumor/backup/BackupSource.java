@@ -3,6 +3,7 @@ package dev.rumor.backup;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Bucket;
@@ -13,6 +14,7 @@ import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.rollout.RolloutProgress;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,8 @@ public final class BackupSource implements AutoCloseable {
     /// The deletions that the file still lacks.
     private final NavigableMap<Integer, Bucket> buckets;
 
+    private final Iterator<AccessStatement> statements;
+
     private volatile boolean isClosed;
 
     /// Null after the last entry.
@@ -59,9 +63,10 @@ public final class BackupSource implements AutoCloseable {
     ///
     /// @param loop throws a [NodeException] if the node has stopped
     /// @throws NodeException if the node knows that it lacks changes
-    public BackupSource(KeyValues keys, String node, Executor loop) {
+    public BackupSource(KeyValues keys, Collection<AccessStatement> statements, String node, Executor loop) {
         requireAllChanges(keys);
         this.keys = keys;
+        this.statements = statements.iterator();
         this.loop = loop;
         this.progress = keys.map().progress();
         this.buckets = new TreeMap<>(keys.map().deletions().buckets());
@@ -125,6 +130,12 @@ public final class BackupSource implements AutoCloseable {
     }
 
     private BackupPart copyEntries(String from) {
+        while (statements.hasNext()) {
+            if (file.partBytes() >= PART_BYTES) {
+                return file.takePart();
+            }
+            file.block(BackupFormat.STATEMENT, BackupFormat.encode(statements.next()));
+        }
         while (!buckets.isEmpty()) {
             if (file.partBytes() >= PART_BYTES) {
                 return file.takePart();

@@ -2,19 +2,31 @@ package dev.rumor.backup;
 
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.BackupContent;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.rollout.RolloutEnd;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Finds the entries that end with the old cluster.
+/// Finds what a restore must report: the entries that end with the old cluster, and the grants and revocations.
 final class EndedEntries implements BackupFile.Visitor {
 
     private final Set<String> openRollouts = new TreeSet<>();
+    private final List<AccessStatement> statements = new ArrayList<>();
     private long whileUpValues;
+
+    @Override
+    public void statement(AccessStatement statement) {
+        statements.add(statement);
+    }
+
+    List<AccessStatement> statements() {
+        return statements;
+    }
 
     /// The definition of a rollout precedes its end.
     @Override
@@ -39,6 +51,6 @@ final class EndedEntries implements BackupFile.Visitor {
     }
 
     BackupContent.Restored result(BackupSummary summary, String cluster) {
-        return new BackupContent.Restored(summary, whileUpValues, openRollouts(), cluster);
+        return new BackupContent.Restored(summary, whileUpValues, openRollouts(), statements.size(), cluster);
     }
 }

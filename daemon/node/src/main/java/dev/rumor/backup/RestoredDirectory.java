@@ -1,5 +1,6 @@
 package dev.rumor.backup;
 
+import dev.rumor.access.StatementFile;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.BackupContent;
@@ -79,7 +80,7 @@ final class RestoredDirectory {
         try (DataDirectory directory = DataDirectory.open(unfinished, name)) {
             try {
                 result = fill(directory, file);
-                for (String each : List.of(SqliteRowStore.NAME, RestoreMark.FILE, NODE_FILE)) {
+                for (String each : List.of(SqliteRowStore.NAME, RestoreMark.FILE, StatementFile.NAME, NODE_FILE)) {
                     Files.move(unfinished.resolve(each), path.resolve(each));
                     Disk.of(path).sync();
                 }
@@ -103,6 +104,8 @@ final class RestoredDirectory {
             // The clock of a spare host can be behind.
             long millis = Math.max(System.currentTimeMillis(), summary.time().toEpochMilli() + 1);
             new RestoreMark(millis, null, 0).write(directory.path());
+            // Without the ids of the original, its later statements do not hold in a drill.
+            new StatementFile(true, List.of(), store.ended().statements()).write(directory.path());
             return store.ended().result(summary, RestoreMark.name(millis));
         }
     }

@@ -2,6 +2,7 @@ package dev.rumor.backup;
 
 import dev.rumor.backup.BackupFormat.Header;
 import dev.rumor.backup.BackupFormat.Write;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -97,6 +98,12 @@ final class RestoredStore implements BackupFile.Visitor {
                 rows, ClusterNotes.NONE.with(ClusterNotes.Synchronised.RESTORED).encode(), 0);
         applied = header.progress();
         positions.advance(applied);
+    }
+
+    @Override
+    public void statement(AccessStatement statement) {
+        needed = needed.max(ClusterVersion.V0_5);
+        ended.statement(statement);
     }
 
     @Override

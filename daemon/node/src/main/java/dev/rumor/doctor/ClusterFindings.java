@@ -59,7 +59,9 @@ final class ClusterFindings {
         }
     }
 
-    DoctorReport report(ClockComparison clocks) {
+    /// @param compared the findings that follow from the differences between the members
+    DoctorReport report(ClockComparison clocks, List<Finding> compared) {
+        findings.addAll(compared);
         String self = state.settings().name();
         addAnswers();
         if (answers.getOrDefault(self, List.of()).stream()
@@ -119,7 +121,8 @@ final class ClusterFindings {
         answers.forEach((name, stated) -> {
             for (Finding each : stated) {
                 if (each.member().equals(name)) {
-                    if (!DeletionFindings.isShared(each) || shared.add(each.message())) {
+                    boolean isShared = DeletionFindings.isShared(each) || AccessFindings.isShared(each);
+                    if (!isShared || shared.add(each.message())) {
                         findings.add(each);
                     }
                 } else if (each.kind().equals("flapping") && members.containsKey(each.member())) {

@@ -1,5 +1,6 @@
 package dev.rumor.doctor;
 
+import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.FileProblem;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.DoctorReport;
@@ -15,6 +16,7 @@ import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.questions.DoctorCodec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,12 @@ import org.slf4j.Logger;
 public final class Doctor {
 
     /// @param state includes the connectivity
-    public record Host(String name, Supplier<NodeState> state, MemberQueries queries, ScheduledExecutorService loop) {}
+    public record Host(
+            String name,
+            Supplier<NodeState> state,
+            MemberQueries queries,
+            ScheduledExecutorService loop,
+            Optional<ClusterAccess> access) {}
 
     /// Clients share a report for this time per member. However many of them ask, this node then receives about 100
     /// answers per second at most.
@@ -108,12 +115,16 @@ public final class Doctor {
         if (last != null && System.nanoTime() - lastNanos < last.members() * REUSE_NANOS) {
             deliver(last);
         } else if (running == null) {
-            running = new Examination(host.state(), overdue.list(), report -> {
-                running = null;
-                last = report;
-                lastNanos = System.nanoTime();
-                deliver(report);
-            });
+            running = new Examination(
+                    host.state(),
+                    overdue.list(),
+                    new AccessComparison(host.access().flatMap(AccessFindings::state)),
+                    report -> {
+                        running = null;
+                        last = report;
+                        lastNanos = System.nanoTime();
+                        deliver(report);
+                    });
             host.queries().ask(running);
         }
         return () -> clients.remove(client);
@@ -141,14 +152,23 @@ public final class Doctor {
 
     private byte[] answerWith(DoctorCodec.Asked asked, List<Finding> ofFiles) {
         NodeState state = host.state().get();
-        List<Finding> ofHost = Stream.concat(ofFiles.stream(), FindingDetails.limit(watchers.findings()).stream())
+        List<Finding> ofHost = Stream.of(
+                        ofFiles,
+                        FindingDetails.limit(watchers.findings()),
+                        host.access()
+                                .map(each -> AccessFindings.of(host.name(), each, Instant.now()))
+                                .orElse(List.of()))
+                .flatMap(List::stream)
                 .map(each -> asked.hidesDetails() ? each : FindingDetails.hideNewKinds(each))
                 .distinct()
                 .toList();
         List<Finding> findings = own.find(state, asked.overdue(), ofHost);
         long wallMillis = Math.max(0, System.currentTimeMillis());
-        return DoctorCodec.encodeAnswer(
-                new DoctorCodec.Findings(wallMillis, overdue.of(host.queries().self()), findings));
+        return DoctorCodec.encodeAnswer(new DoctorCodec.Findings(
+                wallMillis,
+                overdue.of(host.queries().self()),
+                findings,
+                host.access().flatMap(AccessFindings::state).map(each -> each.answerTo(asked))));
     }
 
     public void close(String reason) {

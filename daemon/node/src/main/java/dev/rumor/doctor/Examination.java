@@ -24,13 +24,15 @@ final class Examination implements Question {
     private final Consumer<DoctorReport> done;
     private final Map<Origin, Long> overdue = new HashMap<>();
     private final Map<String, List<Finding>> answers = new TreeMap<>();
+    private final AccessComparison access;
     private final ClockComparison clocks = new ClockComparison();
     private final long startNanos = System.nanoTime();
     private final long startMillis = System.currentTimeMillis();
     private List<Overdue> asked = List.of();
 
-    Examination(Supplier<NodeState> state, List<Overdue> known, Consumer<DoctorReport> done) {
+    Examination(Supplier<NodeState> state, List<Overdue> known, AccessComparison access, Consumer<DoctorReport> done) {
         this.state = state;
+        this.access = access;
         this.done = done;
         known.forEach(each -> overdue.put(each.origin(), each.upTo()));
     }
@@ -45,7 +47,7 @@ final class Examination implements Question {
         List<Overdue> all = allOverdue();
         Collections.shuffle(all);
         asked = all.stream().limit(DoctorCodec.MAX_OVERDUE).toList();
-        return DoctorCodec.encodeQuestion(asked);
+        return DoctorCodec.encodeQuestion(asked, access.writersHash());
     }
 
     private List<Overdue> allOverdue() {
@@ -62,6 +64,7 @@ final class Examination implements Question {
         DoctorCodec.decodeAnswer(content).ifPresent(answer -> {
             clocks.add(member.name(), answer.wallMillis() - middle, error);
             answers.put(member.name(), answer.findings());
+            answer.access().ifPresent(each -> access.add(member.name(), each));
             if (answer.overdue() > 0) {
                 overdue.merge(member, answer.overdue(), Math::max);
             }
@@ -79,6 +82,6 @@ final class Examination implements Question {
 
     @Override
     public void ended() {
-        done.accept(new ClusterFindings(state.get(), answers).report(clocks));
+        done.accept(new ClusterFindings(state.get(), answers).report(clocks, access.findings()));
     }
 }

@@ -10,8 +10,15 @@ final class FindingDetails {
     private static final int MAX_PER_KIND = 8;
 
     /// The details would show a client with few rights where it can get more, and which keys exist.
-    private static final Map<String, String> SUBJECTS =
-            Map.of(HostFiles.SECRET_FILE, "a secret file", FileChecks.KIND, "a file", WatcherStates.KIND, "a watcher");
+    private static final Map<String, String> SUBJECTS = Map.of(
+            HostFiles.SECRET_FILE,
+            "a secret file",
+            FileChecks.KIND,
+            "a file",
+            WatcherStates.KIND,
+            "a watcher",
+            AccessFindings.KIND,
+            "the access of a client");
 
     private FindingDetails() {}
 

@@ -1,6 +1,8 @@
 package dev.rumor.history;
 
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.Timestamps;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;
@@ -52,6 +54,23 @@ public final class ChangeLines {
                 log.info("change: {} key={}{}", action, quote(change.key()), end);
             }
         }
+    }
+
+    public static void log(AccessStatement statement, String signer, Logger log) {
+        String terms = statement.isRevocation()
+                ? ""
+                : " rights=" + quote(statement.rightsText())
+                        + statement
+                                .expires()
+                                .map(time -> " expires=" + Timestamps.format(time))
+                                .orElse("");
+        log.info(
+                "change: {} client={} token={}{} author={} verified=true",
+                statement.isRevocation() ? "revoke" : "grant",
+                quote(statement.name()),
+                AccessStatement.idOf(statement.subject()),
+                terms,
+                quote(signer));
     }
 
     public static void log(ReplicaEffect.LateWrite late, Logger log) {

@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import dev.rumor.access.StatementFile;
 import dev.rumor.api.FileProblem;
 import dev.rumor.security.SecurityFiles;
 import dev.rumor.services.registry.CheckCipher;
@@ -29,6 +30,11 @@ public final class NodeFiles {
                 problems.add(FileProblem.of("the data directory " + directory, unusable));
             }
             problems.addAll(CheckCipher.checkFile(directory));
+            if (config.isSecured() && Files.exists(directory.resolve(StatementFile.NAME))) {
+                problems.addAll(FileProblem.find(
+                        "the file " + directory.resolve(StatementFile.NAME),
+                        () -> StatementFile.readChecked(directory)));
+            }
             Path mark = directory.resolve(RestoreMark.FILE);
             if (Files.exists(mark)) {
                 problems.addAll(FileProblem.find("the file " + mark, () -> RestoreMark.read(directory)));

@@ -5,7 +5,12 @@ import dev.rumor.api.NodeException;
 import dev.rumor.backup.BackupSource;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
+import dev.rumor.security.NodeSecurity;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// One backup of a client. Each part checks the rights again.
@@ -35,11 +40,20 @@ final class BackupRequests implements BackupStream {
     }
 
     private void open(Answer<BackupPart> answer) {
-        BackupSource opened = new BackupSource(parts.keys(), parts.node().view().name(), this::runOnLoop);
+        BackupSource opened =
+                new BackupSource(parts.keys(), statements(), parts.node().view().name(), this::runOnLoop);
         if (!source.complete(opened)) {
             opened.close();
         }
         produce(answer);
+    }
+
+    private Collection<AccessStatement> statements() {
+        NodeSecurity security = parts.security();
+        if (security != null && security.awaitsGrants()) {
+            throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
+        }
+        return security == null ? List.of() : security.clients().statements();
     }
 
     private void runOnLoop(Runnable task) {

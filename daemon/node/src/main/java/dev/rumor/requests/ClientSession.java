@@ -13,6 +13,7 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
@@ -27,8 +28,10 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.AccessList;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
@@ -162,6 +165,16 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public Schemas schemas() {
         return new SchemaRequests(this);
+    }
+
+    @Override
+    public CompletableFuture<AccessList> listAccess(String name) {
+        return query(answer -> new AccessRequests(parts, keys.client()).list(name, answer), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<AccessResult> changeAccess(List<AccessStatement> statements, String revokedName) {
+        return start(answer -> new AccessRequests(parts, keys.client()).change(statements, revokedName, answer));
     }
 
     @Override

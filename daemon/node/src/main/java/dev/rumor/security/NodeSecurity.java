@@ -2,6 +2,7 @@ package dev.rumor.security;
 
 import dev.rumor.api.Authenticator;
 import dev.rumor.client.Address;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Encoding;
@@ -62,6 +63,8 @@ public final class NodeSecurity implements Authenticator {
     private final byte[] localKey;
     private final String localBearerHash;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> reloadListeners = new CopyOnWriteArrayList<>();
+    private volatile StatementIndex statements = StatementIndex.NONE;
     private Instant nextWarning = Instant.MIN;
     private boolean isFirstRefresh = true;
 
@@ -201,10 +204,7 @@ public final class NodeSecurity implements Authenticator {
             return false;
         }
         Handshake.Proof proof = Handshake.Proof.decode(approval, 0);
-        return access.get()
-                        .ofKey(Encoding.text(proof.key()))
-                        .filter(Rights::isAdmin)
-                        .isPresent()
+        return clients().isAdmin(Encoding.text(proof.key()))
                 && NodeKey.verify(proof.key(), statement, proof.signature());
     }
 
@@ -240,6 +240,24 @@ public final class NodeSecurity implements Authenticator {
 
     // --- clients
 
+    public KnownClients clients() {
+        return new KnownClients(access.get(), statements, hasAuthority());
+    }
+
+    /// The ids that the current secrets or authorities give this cluster.
+    public List<String> clusterIds() {
+        TlsMaterial current = tls.get();
+        List<String> keys = current.secrets().stream()
+                .map(each -> Encoding.text(each.publicKey()))
+                .toList();
+        return new Token.Trust(keys, current.authorities(), options.cluster()).clusterIds(options.cluster());
+    }
+
+    @Override
+    public boolean awaitsGrants() {
+        return clients().awaitsGrants();
+    }
+
     /// The current rights of a client; empty if it is not accepted.
     public Optional<Rights> rights(Identity client) {
         try {
@@ -253,7 +271,7 @@ public final class NodeSecurity implements Authenticator {
     @Override
     public Optional<Rights> rightsOfBearer(String bearer) {
         String hash = Token.bearerHash(bearer);
-        return hash.equals(localBearerHash) ? Optional.of(LOCAL) : access.get().ofBearerHash(hash);
+        return hash.equals(localBearerHash) ? Optional.of(LOCAL) : clients().ofBearerHash(hash);
     }
 
     /// The current rights of the client certificate of an HTTPS connection; empty if there is none.
@@ -265,30 +283,49 @@ public final class NodeSecurity implements Authenticator {
     private Rights verifyClient(Identity client) throws GeneralSecurityException {
         if (!client.keys().isEmpty()) {
             byte[] token = client.keys().getFirst();
+            KnownClients known = clients();
+            String text = Encoding.text(token);
             return Arrays.equals(token, localKey)
                     ? LOCAL
-                    : access.get().ofKey(Encoding.text(token)).orElseThrow(() -> unknown("the token"));
+                    : known.ofKey(text)
+                            .orElseThrow(() -> known.refusal(text)
+                                    .map(GeneralSecurityException::new)
+                                    .orElseGet(() -> unknown("the token")));
         }
         if (!hasAuthority()) {
             throw new GeneralSecurityException("the client has no token");
         }
         String name = verifyCertificate(client, Certificates.CLIENT);
+        if (clients().isRevoked(AccessStatement.subjectOf(client.chain().getFirst()))) {
+            throw new GeneralSecurityException("the certificate of '" + name + "' was revoked");
+        }
         return access.get().ofName(name).orElseThrow(() -> unknown("client '" + name + "'"));
     }
 
     private GeneralSecurityException unknown(String client) {
         return new GeneralSecurityException(client
                 + (options.accessFile().isPresent()
-                        ? " is not in the access file"
+                        ? " is not in the access file, and has no grant"
                         : " is unknown, because the node has no --access-file"));
     }
 
     // --- changes
 
-    /// Calls the listener after secrets, certificates or rights have changed, on the thread of [#refresh].
+    /// Calls the listener after secrets, certificates or rights have changed, on any thread.
     @Override
     public void onChange(Runnable listener) {
         listeners.add(listener);
+    }
+
+    /// Calls the listener after a file has changed, on the thread of [#refresh].
+    public void onReload(Runnable listener) {
+        reloadListeners.add(listener);
+    }
+
+    /// Applies the statements to new requests and to open connections.
+    public void apply(StatementIndex verified) {
+        statements = verified;
+        listeners.forEach(Runnable::run);
     }
 
     /// Reads all files again, and warns about doubtful lines and about a certificate that expires soon. Must not
@@ -304,6 +341,7 @@ public final class NodeSecurity implements Authenticator {
         }
         isFirstRefresh = false;
         if (hasNewAccess || hasNewTls) {
+            reloadListeners.forEach(Runnable::run);
             listeners.forEach(Runnable::run);
         }
         Instant now = Instant.now();
@@ -331,8 +369,12 @@ public final class NodeSecurity implements Authenticator {
     /// Tools renew a certificate when a third of its lifetime is left, so the warning starts in the last quarter.
     public boolean expiresSoon(Instant now) {
         Instant begin = httpsCertificate().getNotBefore().toInstant();
-        return expiry().filter(end -> now.isAfter(end.minus(EXPIRY_WARNING))
-                        && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4))))
-                .isPresent();
+        return expiry().filter(end -> endsSoon(begin, end, now)).isPresent();
+    }
+
+    /// Whether a credential has less than 14 days and a quarter of its lifetime left.
+    public static boolean endsSoon(Instant begin, Instant end, Instant now) {
+        return now.isAfter(end.minus(EXPIRY_WARNING))
+                && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4)));
     }
 }

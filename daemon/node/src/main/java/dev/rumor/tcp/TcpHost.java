@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.FileProblem;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
@@ -36,6 +37,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.requests.NodeLoop;
 import dev.rumor.requests.NodeRequests;
 import dev.rumor.rollouts.LocalRollouts;
@@ -155,6 +157,8 @@ public final class TcpHost implements NodeLoop {
     private NodeRequests api;
     private MemberQueries queries;
     private Doctor doctor;
+    /// Null without security.
+    private ClusterAccess access;
     private InetSocketAddress address;
 
     /// Each connection of a client begins with a request for this value, which must not wait for the event loop.
@@ -273,6 +277,7 @@ public final class TcpHost implements NodeLoop {
                     options.maxPayload(),
                     new CommitLag(System::nanoTime),
                     host.log);
+            host.access = options.security() == null ? null : host.newAccess();
             host.doctor = host.newDoctor(services.dataDir());
             host.rollouts.connect(host.keys, host.api.services(), host.queries);
             services.dataDir().ifPresent(directory -> host.loadUsers(directory, started));
@@ -303,8 +308,18 @@ public final class TcpHost implements NodeLoop {
         return new MemberQueries(new LoopQueryHost(node, peerConnections::send, loop, signatures));
     }
 
+    private ClusterAccess newAccess() throws IOException {
+        var parts = new ClusterAccess.Host(
+                queries,
+                peerConnections::send,
+                loop,
+                keys::isSynchronised,
+                text -> drops.add(DropReason.INVALID_PEER_MESSAGE, text));
+        return new ClusterAccess(parts, options.security(), options.keys().history());
+    }
+
     private Doctor newDoctor(Optional<Path> dataDir) {
-        Doctor.Host parts = new Doctor.Host(options.name(), view::stateWithConnectivity, queries, loop);
+        Doctor.Host parts = new Doctor.Host(options.name(), view::stateWithConnectivity, queries, loop, access());
         return new Doctor(parts, keys, security(), dataDir, log);
     }
 
@@ -389,17 +404,26 @@ public final class TcpHost implements NodeLoop {
         }
         identity.loaded().ifPresent(this::handle);
         node.knownMembers().ifPresent(lineage::start);
+        access().ifPresent(each -> each.start(
+                node.status().clusterVersion(),
+                node.knownMembers().orElseThrow().isAlone()));
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
-            options.security().onChange(() -> {
-                clients.closeRevoked();
+            options.security().onChange(clients::closeRevoked);
+            options.security().onReload(() -> {
                 post(peers::credentialsChanged);
+                post(access::filesChanged);
             });
             Runnable refresh =
                     new DiskTask("rumor-credentials", () -> options.security().refresh(log));
             refresh.run();
-            Future<?> reload = PeriodicChecks.start(loop, refresh);
+            Future<?> reload = PeriodicChecks.start(loop, () -> {
+                refresh.run();
+                if (!stopping) {
+                    access.check();
+                }
+            });
             ended.whenComplete((done, problem) -> reload.cancel(false));
         }
     }
@@ -558,6 +582,9 @@ public final class TcpHost implements NodeLoop {
             if (event instanceof Event.Received(long link, Message message)) {
                 queries.received(link, message);
             }
+            if (access != null && hasStarted) {
+                access.eventHandled(event);
+            }
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
                 versions = ApiMapper.versions(view.state());
@@ -674,6 +701,9 @@ public final class TcpHost implements NodeLoop {
     private void accept(Effect.Accept effect) {
         peers.accept(effect);
         identity.accepted();
+        if (access != null && node.knownMembers().orElseThrow().supports(effect.link(), ClusterVersion.V0_5)) {
+            access.linked(effect.link(), effect.name());
+        }
     }
 
     /// The keys and services of a duplicate would never change again, so its clients must use another node.
@@ -833,6 +863,11 @@ public final class TcpHost implements NodeLoop {
         return doctor;
     }
 
+    @Override
+    public Optional<ClusterAccess> access() {
+        return Optional.ofNullable(access);
+    }
+
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.
     private List<QueueLevel> queuesNow(ClientConnections.Usage ofClients) {
         long unanswered = ofClients.maxUnansweredBytes();
@@ -915,6 +950,7 @@ public final class TcpHost implements NodeLoop {
             Thread.ofVirtual().name("rumor-close").start(() -> {
                 api.services().awaitEnd();
                 identity.awaitEnd();
+                access().ifPresent(ClusterAccess::awaitEnd);
                 rollouts.localUsers().close();
                 keys.awaitEnd(); // the store unlocks the directory
                 store.close();

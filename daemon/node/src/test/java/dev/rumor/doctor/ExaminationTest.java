@@ -97,12 +97,12 @@ class ExaminationTest {
         host = new LoopQueryHost(node, (links, query) -> queries.add((Query) query), time.eventLoop(), signatures);
         MemberQueries members = new MemberQueries(host);
         members.serve(Question.Topic.FINDINGS, (question, reply) -> reply.accept(findings(0)));
-        members.ask(new Examination(() -> state, List.of(), reports::add));
+        members.ask(new Examination(() -> state, List.of(), new AccessComparison(Optional.empty()), reports::add));
         return members;
     }
 
     private static byte[] findings(long overdue) {
-        return DoctorCodec.encodeAnswer(new DoctorCodec.Findings(0, overdue, List.of()));
+        return DoctorCodec.encodeAnswer(new DoctorCodec.Findings(0, overdue, List.of(), Optional.empty()));
     }
 
     private QueryAnswer answer(long overdue) {

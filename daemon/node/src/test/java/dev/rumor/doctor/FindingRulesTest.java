@@ -149,7 +149,8 @@ class FindingRulesTest {
 
     private static Stream<String> findings(NodeState state, Map<String, List<Finding>> answers) {
         return new ClusterFindings(state, answers)
-                .report(new ClockComparison()).findings().stream().map(each -> each.kind() + " " + each.member());
+                .report(new ClockComparison(), List.of()).findings().stream()
+                        .map(each -> each.kind() + " " + each.member());
     }
 
     static Origin origin(String name) {

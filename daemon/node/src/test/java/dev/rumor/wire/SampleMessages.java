@@ -113,6 +113,7 @@ public final class SampleMessages {
             new Message.StatusAnswer(9, true, 2, List.of("db", "web-2")),
             new Message.Query(-7, 72, 1, new Message.Content(new byte[] {10, 1, 97})),
             new Message.QueryAnswer(-7, 3, new Origin("db", 1), new Message.Content(new byte[] {4}), "c2ln"),
+            new Message.AccessSync(new Message.Content(new byte[] {5})),
             new Message.StateSync(new byte[] {1, 2, 3}));
 
     private SampleMessages() {}

@@ -1,7 +1,9 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Authenticator;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.security.Handshake;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -61,6 +63,9 @@ final class HealthEndpoint {
         }
         if (!session.isReady()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node does not have the keys of its cluster yet");
+        }
+        if (sessions.node().authenticator().filter(Authenticator::awaitsGrants).isPresent()) {
+            throw new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY);
         }
         // A node with a disk fault cannot store what it has missed, and all disks of a fleet can fill up at once.
         boolean hasDiskFault = node.faults().stream()

@@ -111,6 +111,7 @@ public final class Routes {
                 Route.get("/v1/status/*/*", status::receipts),
                 Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
                 Route.get("/v1/members", status::members),
+                Route.get("/v1/tokens", status::tokens),
                 Route.get("/v1/members/*", status::diagnosis),
                 Route.get("/v1/doctor", status::doctor),
                 Route.get("/v1/watch", dashboard::watch),

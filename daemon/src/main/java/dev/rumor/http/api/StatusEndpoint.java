@@ -4,6 +4,8 @@ import dev.rumor.api.Catalog;
 import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.text.AccessJson;
 import dev.rumor.client.text.DiagnosisJson;
 import dev.rumor.client.text.DoctorJson;
 import dev.rumor.client.text.JsonFormat;
@@ -60,6 +62,12 @@ final class StatusEndpoint {
                     return ApiResponse.encoding(
                             rows * BatchStream.EVENT_BYTES, () -> ApiResponse.json(DiagnosisJson.format(diagnosis)));
                 });
+    }
+
+    ApiResponse tokens(ApiRequest request) {
+        return ApiResponse.after(
+                sessions.of(request).listAccess("").thenApply(list -> AccessList.entries(list.rows())),
+                entries -> JsonArrays.response(entries, AccessJson::entry));
     }
 
     ApiResponse doctor(ApiRequest request) {

@@ -41,12 +41,18 @@ public final class KnownMembers {
         return links.get(link) != null;
     }
 
+    /// Whether the peer of an accepted link runs this release or a later one.
+    public boolean supports(long link, ClusterVersion release) {
+        Link found = links.get(link);
+        return found != null
+                && !ClusterVersion.supportedBy(found.hello().software()).isBefore(release);
+    }
+
     /// The accepted links whose peers run this release or a later one.
     public List<Long> linksSince(ClusterVersion release) {
         return links.all().stream()
-                .filter(link ->
-                        !ClusterVersion.supportedBy(link.hello().software()).isBefore(release))
                 .map(Link::id)
+                .filter(link -> supports(link, release))
                 .toList();
     }
 

@@ -545,6 +545,9 @@ public sealed interface Message {
         }
     }
 
+    /// Compares the grants and revocations of two hosts of release 0.5 or later.
+    record AccessSync(Content content) implements Message {}
+
     /// Bytes that only the host decodes.
     record Content(byte[] bytes) {
 

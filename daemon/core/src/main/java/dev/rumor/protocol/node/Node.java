@@ -403,7 +403,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.StatusQuery query -> receipts.received(link, query);
             case Message.StatusAnswer answer -> receipts.received(link, answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id(), sync));
-            case Message.Query _, Message.QueryAnswer _ -> {} // the host handles them
+            case Message.Query _, Message.QueryAnswer _, Message.AccessSync _ -> {} // the host handles them
             case Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

@@ -13,7 +13,8 @@ public interface Question {
         USES(4),
         CLIENTS(4),
         TURN(5),
-        FORGET(5);
+        FORGET(5),
+        ACCESS(5);
 
         private final ClusterVersion since;
 

@@ -103,6 +103,7 @@ public final class MessageVerifier implements Verifier {
                     Message.InTransit _,
                     Message.Query _,
                     Message.QueryAnswer _,
+                    Message.AccessSync _,
                     Message.Relayed _, // the relay verifies it at its destination
                     Message.Checkpoint _, // only a tree uses checkpoints
                     Message.CheckpointReceipts _,

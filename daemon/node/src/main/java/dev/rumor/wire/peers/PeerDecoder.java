@@ -134,6 +134,8 @@ final class PeerDecoder {
             case STATUS_QUERY -> statusQuery(frame.getStatusQuery());
             case STATUS_ANSWER -> statusAnswer(frame.getStatusAnswer());
             case QUERY -> QueryCodec.decode(frame.getQuery());
+            case ACCESS_SYNC ->
+                new Message.AccessSync(new Message.Content(frame.getAccessSync().toByteArray()));
             case QUERY_ANSWER -> QueryCodec.decode(frame.getQueryAnswer(), this);
             case STATE_SYNC ->
                 new Message.StateSync(frame.getStateSync().getContent().toByteArray());

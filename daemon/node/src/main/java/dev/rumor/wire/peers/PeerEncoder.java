@@ -92,6 +92,8 @@ final class PeerEncoder {
             case Message.StatusQuery message -> frame.setStatusQuery(statusQuery(message));
             case Message.StatusAnswer message -> frame.setStatusAnswer(statusAnswer(message));
             case Message.Query message -> frame.setQuery(QueryCodec.encode(message));
+            case Message.AccessSync message ->
+                frame.setAccessSync(ByteString.copyFrom(message.content().bytes()));
             case Message.QueryAnswer message -> frame.setQueryAnswer(QueryCodec.encode(message, this));
             case Message.StateSync message ->
                 frame.setStateSync(

@@ -15,7 +15,9 @@ import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// Converts the question of `rumor doctor` to the members, and their answers. Invalid content has an empty result.
@@ -25,25 +27,41 @@ public final class DoctorCodec {
     public static final int MAX_OVERDUE = 64;
 
     private static final int MAX_FINDINGS = 32;
+    private static final int MAX_WRITERS = 2_000;
     private static final int MAX_CHARACTERS = 512;
 
     private static final FieldLimits LIMITS = new FieldLimits(DoctorAnswer.getDescriptor())
             .with(DoctorAnswer.getDescriptor(), DoctorAnswer.FINDINGS_FIELD_NUMBER, MAX_FINDINGS)
+            .with(DoctorAnswer.Access.getDescriptor(), DoctorAnswer.Access.SHARED_WRITERS_FIELD_NUMBER, MAX_WRITERS)
+            .with(DoctorAnswer.Access.getDescriptor(), DoctorAnswer.Access.LOCAL_WRITERS_FIELD_NUMBER, MAX_WRITERS)
             .with(DoctorQuery.getDescriptor(), DoctorQuery.OVERDUE_FIELD_NUMBER, MAX_OVERDUE);
 
     /// Each member should have stored the records up to this number by now, but they are not committed.
     public record Overdue(Origin origin, long upTo) {}
 
     /// @param overdue the number of the last [Overdue] record in the member's own log, or 0
-    public record Findings(long wallMillis, long overdue, List<Finding> findings) {}
+    public record Findings(long wallMillis, long overdue, List<Finding> findings, Optional<AccessState> access) {}
+
+    /// See `DoctorAnswer.Access` in questions.proto.
+    ///
+    /// @param writers whether each is meant for only some hosts
+    public record AccessState(String statementsHash, String writersHash, Optional<Map<String, Boolean>> writers) {
+
+        public AccessState answerTo(Asked asked) {
+            boolean isKnown = writersHash.equals(asked.writersHash());
+            return new AccessState(
+                    statementsHash, writersHash, writers.filter(all -> !isKnown && all.size() <= MAX_WRITERS));
+        }
+    }
 
     /// See `DoctorQuery` in questions.proto.
-    public record Asked(List<Overdue> overdue, boolean hidesDetails) {}
+    public record Asked(List<Overdue> overdue, boolean hidesDetails, String writersHash) {}
 
     private DoctorCodec() {}
 
-    public static byte[] encodeQuestion(List<Overdue> overdue) {
-        DoctorQuery.Builder encoded = DoctorQuery.newBuilder().setHidesDetails(true);
+    public static byte[] encodeQuestion(List<Overdue> overdue, String writersHash) {
+        DoctorQuery.Builder encoded =
+                DoctorQuery.newBuilder().setHidesDetails(true).setWritersHash(writersHash);
         for (Overdue each : overdue) {
             encoded.addOverdueBuilder()
                     .setOriginName(each.origin().name())
@@ -64,7 +82,31 @@ public final class DoctorCodec {
                         .setMember(each.member())
                         .setMessage(fit(each.message()))
                         .setRemedy(fit(each.remedy())));
+        answer.access().ifPresent(access -> encode(access, encoded.getAccessBuilder()));
         return encoded.build().toByteArray();
+    }
+
+    private static void encode(AccessState access, DoctorAnswer.Access.Builder encoded) {
+        encoded.setStatementsHash(access.statementsHash())
+                .setWritersHash(access.writersHash())
+                .setListed(access.writers().isPresent());
+        access.writers().orElse(Map.of()).forEach((writer, isLocal) -> {
+            if (isLocal) {
+                encoded.addLocalWriters(writer);
+            } else {
+                encoded.addSharedWriters(writer);
+            }
+        });
+    }
+
+    private static AccessState decode(DoctorAnswer.Access access) throws MalformedException {
+        Map<String, Boolean> writers = new TreeMap<>();
+        decodeAll(access.getSharedWritersList(), DoctorCodec::text).forEach(each -> writers.put(each, false));
+        decodeAll(access.getLocalWritersList(), DoctorCodec::text).forEach(each -> writers.put(each, true));
+        return new AccessState(
+                text(access.getStatementsHash()),
+                text(access.getWritersHash()),
+                access.getListed() ? Optional.of(writers) : Optional.empty());
     }
 
     /// A path can contain any character.
@@ -80,7 +122,7 @@ public final class DoctorCodec {
                     query.getOverdueList(),
                     each -> new Overdue(
                             new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo())));
-            return Optional.of(new Asked(overdue, query.getHidesDetails()));
+            return Optional.of(new Asked(overdue, query.getHidesDetails(), query.getWritersHash()));
         } catch (MalformedException | IllegalArgumentException invalid) {
             return Optional.empty();
         }
@@ -93,7 +135,8 @@ public final class DoctorCodec {
             return Optional.of(new Findings(
                     checkRange("a time", answer.getWallMs(), 0, FieldChecks.MAX_MILLIS),
                     checkNumber(answer.getOverdue()),
-                    decodeAll(answer.getFindingsList(), DoctorCodec::finding)));
+                    decodeAll(answer.getFindingsList(), DoctorCodec::finding),
+                    answer.hasAccess() ? Optional.of(decode(answer.getAccess())) : Optional.empty()));
         } catch (MalformedException invalid) {
             return Optional.empty();
         }

@@ -59,12 +59,12 @@ class ClientOperationsTest {
     @Test
     void theLabelsOfTheMetricsStay() {
         String requests = """
-            backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
+            access backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
             members purge read receipts revert rollout schemas service set_schema status usage versions watch
             watcher write
             """;
         String replies = """
-            accepted backup catalog deployed diagnosis doctor evicted failed forgotten history history_page keys
+            accepted access backup catalog deployed diagnosis doctor evicted failed forgotten history history_page keys
             left members purged receipts records revert_progress reverted rollout rollouts schema_deleted
             schema_set schemas service status usage value versions written
             """;

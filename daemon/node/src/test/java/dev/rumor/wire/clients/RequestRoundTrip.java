@@ -14,6 +14,7 @@ import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.protocol.SchemaMapper;
 import dev.rumor.client.protocol.ServiceMapper;
+import dev.rumor.client.security.AccessStatement;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -26,6 +27,7 @@ import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.AccessCodec;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -98,6 +100,12 @@ public final class RequestRoundTrip {
                 request.getReceiptsBuilder().setOrigin(record.origin()).setNumber(record.number());
             case Duration within -> request.getLeaveBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
             case ClusterOperations.Eviction evict -> request.setEvict(evict(evict));
+            case AccessCodec.Submission submission ->
+                request.getAccessBuilder()
+                        .setName(submission.revokedName())
+                        .addAllStatements(submission.statements().stream()
+                                .map(AccessStatement::encoded)
+                                .toList());
             case HistoryQuery query -> request.setHistory(HistoryMapper.toProtobuf(query));
             case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
                 request.setSchema(SchemaMapper.change(message, wait).setSet(SchemaMapper.toProtobuf(rule)));

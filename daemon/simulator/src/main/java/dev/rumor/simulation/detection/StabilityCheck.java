@@ -80,6 +80,7 @@ final class StabilityCheck {
                     Message.InTransit _,
                     Message.Query _,
                     Message.QueryAnswer _,
+                    Message.AccessSync _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,
                     Message.DirectoryStatus _,

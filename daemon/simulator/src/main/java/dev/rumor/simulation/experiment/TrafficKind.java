@@ -26,7 +26,8 @@ public enum TrafficKind {
                     Message.Summary _,
                     Message.InTransit _,
                     Message.Query _,
-                    Message.QueryAnswer _ -> GOSSIP;
+                    Message.QueryAnswer _,
+                    Message.AccessSync _ -> GOSSIP;
             case Message.Receipts _,
                     Message.Commits _,
                     Message.StatusQuery _,

@@ -167,6 +167,7 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.InTransit _,
                     Message.Query _,
                     Message.QueryAnswer _,
+                    Message.AccessSync _,
                     Message.Checkpoint _,
                     Message.Summary _,
                     Message.Reports _,

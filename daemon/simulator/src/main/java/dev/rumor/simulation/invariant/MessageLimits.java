@@ -59,6 +59,7 @@ final class MessageLimits {
                     Message.InTransit _,
                     Message.Query _,
                     Message.QueryAnswer _,
+                    Message.AccessSync _,
                     Message.Claim _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,

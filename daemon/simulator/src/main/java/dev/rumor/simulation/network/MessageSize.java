@@ -117,6 +117,7 @@ public final class MessageSize {
                 yield sum;
             }
             case Message.Query it -> FIXED64 + 2 * BOOL + NESTED + it.content().bytes().length;
+            case Message.AccessSync it -> it.content().bytes().length;
             case Message.QueryAnswer it ->
                 FIXED64
                         + BOOL

@@ -1,0 +1,126 @@
+package dev.rumor.client.protocol;
+
+import dev.rumor.client.AccessEntry;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.proto.client.v2.AccessReply;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+/// The clients of a node, with everything that an admin needs to sign statements about them.
+///
+/// @param client the name of the asking client
+/// @param rows sorted by subject
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+public record AccessList(String cluster, List<String> clusterIds, String client, List<Row> rows) {
+
+    private static final int PAGE_BYTES = 512 << 10;
+
+    /// @param isOutdated whether the statement has a former admin or a former id of the cluster
+    public record Row(String subject, AccessEntry entry, Optional<AccessStatement> statement, boolean isOutdated) {
+
+        /// The entry shows the content of the statement, because an admin confirms the one and signs the other.
+        public static Row of(AccessStatement statement, String state, String signer, boolean isOutdated) {
+            AccessEntry entry = new AccessEntry(
+                    statement.name(),
+                    AccessStatement.idOf(statement.subject()),
+                    statement.isOfFile() ? AccessEntry.FILE : AccessEntry.GRANT,
+                    statement.rightsText(),
+                    statement.isRevocation() ? AccessEntry.REVOKED : state,
+                    Optional.of(signer),
+                    Optional.of(statement.time()),
+                    statement.expires());
+            return new Row(statement.subject(), entry, Optional.of(statement), isOutdated);
+        }
+
+        public static Row ofFile(String subject, String name, String id, String rights) {
+            AccessEntry entry = new AccessEntry(
+                    name,
+                    id,
+                    AccessEntry.FILE,
+                    rights,
+                    AccessEntry.ACTIVE,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+            return new Row(subject, entry, Optional.empty(), false);
+        }
+
+        /// An orphaned grant counts too, because a new signature makes it active.
+        public boolean isCurrentToken() {
+            return !is(AccessEntry.REVOKED)
+                    && !is(AccessEntry.EXPIRED)
+                    && !entry.id().equals(AccessEntry.CERTIFICATE);
+        }
+
+        public boolean is(String state) {
+            return entry.state().equals(state);
+        }
+    }
+
+    /// Sorted by name, and then by time.
+    public static List<AccessEntry> entries(List<Row> rows) {
+        return rows.stream()
+                .map(Row::entry)
+                .sorted(Comparator.comparing(AccessEntry::name)
+                        .thenComparing(each -> each.time().orElse(Instant.MAX)))
+                .toList();
+    }
+
+    /// @param after the last subject of the previous page
+    public AccessReply.Builder page(String after) {
+        AccessReply.Builder page = AccessReply.newBuilder()
+                .setCluster(cluster)
+                .addAllClusterIds(clusterIds)
+                .setClient(client);
+        int bytes = 0;
+        for (Row each : rows) {
+            if (bytes >= PAGE_BYTES) {
+                return page.setMore(true);
+            } else if (each.subject().compareTo(after) > 0) {
+                AccessReply.Row row = encode(each);
+                page.addRows(row);
+                bytes += row.getSerializedSize();
+            }
+        }
+        return page;
+    }
+
+    private static AccessReply.Row encode(Row row) {
+        AccessEntry entry = row.entry();
+        AccessReply.Row.Builder encoded = AccessReply.Row.newBuilder().setSubject(row.subject());
+        row.statement()
+                .ifPresentOrElse(
+                        statement -> encoded.setStatement(statement.encoded())
+                                .setState(entry.state())
+                                .setSigner(entry.signer().orElse(""))
+                                .setOutdated(row.isOutdated()),
+                        () -> encoded.setName(entry.name()).setId(entry.id()).setRights(entry.rights()));
+        return encoded.build();
+    }
+
+    /// @param pages returns the page after a subject
+    public static AccessList read(Function<String, AccessReply> pages) {
+        List<Row> rows = new ArrayList<>();
+        AccessReply page;
+        do {
+            page = pages.apply(rows.isEmpty() ? "" : rows.get(rows.size() - 1).subject());
+            page.getRowsList().forEach(each -> rows.add(decode(each)));
+        } while (page.getMore());
+        return new AccessList(page.getCluster(), page.getClusterIdsList(), page.getClient(), rows);
+    }
+
+    private static Row decode(AccessReply.Row row) {
+        return row.getStatement().isEmpty()
+                ? Row.ofFile(row.getSubject(), row.getName(), row.getId(), row.getRights())
+                : Row.of(
+                        new AccessStatement(row.getStatement().toByteArray()),
+                        row.getState(),
+                        row.getSigner(),
+                        row.getOutdated());
+    }
+}

@@ -1,0 +1,319 @@
+package dev.rumor.access;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.AccessResult;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.history.ChangeLines;
+import dev.rumor.history.HistoryOptions;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.security.KnownClients;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.security.StatementIndex;
+import dev.rumor.wire.questions.AccessCodec;
+import dev.rumor.wire.questions.AccessCodec.Submission;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// The grants and revocations of a node with security. Runs on the node's event loop.
+///
+/// A statement belongs to this cluster if it has an id that the files of this node give, or have given. A new node
+/// cannot know the former ids, so it accepts any id until it is *settled*: until it has copied the statements of a
+/// member, or has its own from an admin or a backup.
+public final class ClusterAccess {
+
+    private static final int MAX_FORMER_IDS = 64;
+    /// A member whose disk hangs answers before the question ends.
+    private static final Duration SAVE_TIME = MemberQueries.MAX_WAIT.minusSeconds(1);
+
+    /// @param hasKeys whether the node is synchronised with its cluster
+    /// @param forged counts and logs the text
+    public record Host(
+            MemberQueries queries,
+            BiConsumer<List<Long>, Message> send,
+            ScheduledExecutorService loop,
+            BooleanSupplier hasKeys,
+            Consumer<String> forged) {}
+
+    private final Host host;
+    private final NodeSecurity security;
+    private final HistoryOptions options;
+    private final StatementSet statements;
+    private final StatementSync sync;
+    private final StatementSaver saver;
+    private final SequencedSet<String> clusterIds = new LinkedHashSet<>();
+    private final boolean hadFile;
+
+    private boolean isSettled;
+    private boolean isReady;
+    /// Whether clients, the disk and the peers still lack a change.
+    private boolean hasChanged;
+    private long nextExpiryMillis = Long.MAX_VALUE;
+    /// Empty after a change.
+    private String commonHash = "";
+
+    /// Reads a file, so do not call it on the event loop.
+    public ClusterAccess(Host host, NodeSecurity security, HistoryOptions options) throws IOException {
+        this.host = host;
+        this.security = security;
+        this.options = options;
+        this.statements = new StatementSet(key -> security.clients().inFile(key), System::currentTimeMillis);
+        this.sync = new StatementSync(statements, new ForSync());
+        Optional<Path> directory = options.directory();
+        this.saver = new StatementSaver(directory, options.log());
+        Optional<StatementFile> saved = directory.isPresent() ? StatementFile.read(directory.get()) : Optional.empty();
+        hadFile = saved.isPresent();
+        saved.ifPresent(file -> {
+            isSettled = file.isSettled();
+            clusterIds.addAll(file.clusterIds());
+            file.statements().forEach(statements::put);
+        });
+        security.apply(StatementIndex.of(statements.all(), false));
+        host.queries().serve(Question.Topic.ACCESS, this::answer);
+    }
+
+    /// Call this method after the node has started, and before it accepts connections.
+    public void start(ClusterVersion version, boolean isAlone) {
+        if (isAlone && !host.hasKeys().getAsBoolean()) {
+            isSettled = false; // a cluster of its own has got seeds
+        } else if (!isAlone && !hadFile && version.isBefore(ClusterVersion.V0_5)) {
+            isSettled = true; // an upgraded member has missed no id
+        }
+        isReady = isSettled || host.hasKeys().getAsBoolean();
+        hasChanged = !hadFile;
+        filesChanged();
+    }
+
+    /// The admins or the ids of the cluster may have changed.
+    public void filesChanged() {
+        List<String> current = security.clusterIds();
+        hasChanged |= !clusterIds.containsAll(current);
+        current.forEach(clusterIds::addLast);
+        while (clusterIds.size() > current.size() + MAX_FORMER_IDS) {
+            clusterIds.removeFirst();
+        }
+        publish();
+        sync.compareAgain();
+    }
+
+    /// Call this method every few seconds. It also applies the pages of a pull that has not ended.
+    public void check() {
+        if (hasChanged || System.currentTimeMillis() >= nextExpiryMillis) {
+            publish();
+        }
+        saver.flush();
+    }
+
+    private void publish() {
+        statements.removeObsolete(Instant.EPOCH);
+        List<AccessStatement> all = statements.all();
+        long now = System.currentTimeMillis();
+        nextExpiryMillis = all.stream()
+                .flatMap(each -> each.expires().stream())
+                .mapToLong(Instant::toEpochMilli)
+                .filter(each -> each > now)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        commonHash = "";
+        security.apply(StatementIndex.of(all, isReady));
+        // After a restart, a node could not tell an incomplete copy from a complete one.
+        if (hasChanged && isReady) {
+            saver.save(new StatementFile(isSettled, List.copyOf(clusterIds), all));
+        }
+        hasChanged = false;
+        sync.announce(isReady && security.clients().hasAdmin());
+    }
+
+    // --- members
+
+    /// Call this method before the keys use the link, so that a new node learns in time that it must wait.
+    public void linked(long link, String member) {
+        sync.linked(link, member);
+    }
+
+    /// Call this method after the node has handled the event.
+    public void eventHandled(Event event) {
+        if (event instanceof Event.Received(long link, Message.AccessSync message)) {
+            AccessCodec.decodeStep(message.content().bytes())
+                    .ifPresentOrElse(
+                            step -> sync.received(link, step),
+                            () -> host.forged().accept("ignored a malformed message about grants"));
+        } else if (event instanceof Event.Disconnected(long link)) {
+            sync.unlinked(link);
+        }
+        if (!isReady && !sync.knowsOfReadyMember() && host.hasKeys().getAsBoolean()) {
+            isReady = true;
+            hasChanged = true;
+            publish();
+        }
+    }
+
+    private final class ForSync implements StatementSync.Owner {
+
+        @Override
+        public void send(List<Long> links, AccessCodec.Step step) {
+            host.send().accept(links, new Message.AccessSync(new Message.Content(AccessCodec.encode(step))));
+        }
+
+        @Override
+        public void schedule(Duration delay, Runnable task) {
+            host.loop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public void received(List<AccessStatement> page, String member) {
+            add(page.stream().filter(statements::isNews).toList(), each -> !isSettled || isOfCluster(each), member);
+        }
+
+        @Override
+        public void caughtUp() {
+            if (!isSettled && security.clients().hasAdmin()) {
+                settle();
+            }
+            if (hasChanged) {
+                publish();
+            }
+        }
+    }
+
+    private void settle() {
+        hasChanged |= !isSettled;
+        isSettled = true;
+        isReady = true;
+    }
+
+    private boolean isOfCluster(AccessStatement statement) {
+        return statement.isForAny(clusterIds);
+    }
+
+    /// Returns the first refusal. A forgery ends the list, so that it costs only one verification.
+    private Optional<Receipt> add(
+            List<AccessStatement> offered, Predicate<AccessStatement> isOfCluster, String sender) {
+        Optional<Receipt> first = Optional.empty();
+        for (AccessStatement each : offered) {
+            Optional<Receipt> refusal = statements.refusal(each, isOfCluster);
+            first = first.or(() -> refusal);
+            if (refusal.isEmpty()) {
+                put(each);
+            } else if (refusal.get() == Receipt.FORGED) {
+                host.forged()
+                        .accept("ignored a statement about '" + each.name() + "' from " + sender
+                                + ": its signature is invalid");
+                break;
+            }
+        }
+        return first;
+    }
+
+    private void put(AccessStatement verified) {
+        if (statements.isNews(verified)) {
+            statements.put(verified);
+            hasChanged = true;
+            if (options.logsChanges() && isSettled) {
+                ChangeLines.log(verified, security.clients().signerName(verified), options.log());
+            }
+        }
+    }
+
+    private void answer(byte[] question, Consumer<byte[]> reply) {
+        AccessCodec.decodeSubmission(question)
+                .ifPresent(submission -> receive(submission)
+                        .thenAcceptAsync(receipt -> reply.accept(new byte[] {(byte) receipt.ordinal()}), host.loop()));
+    }
+
+    private CompletableFuture<Receipt> receive(Submission submission) {
+        if (!security.clients().hasFile()) {
+            // It accepts no token, so no right can remain here by mistake.
+            boolean isNewGrant = submission.revokedName().isEmpty()
+                    && submission.statements().stream().allMatch(AccessStatement::isFirstGrant);
+            return CompletableFuture.completedFuture(isNewGrant ? Receipt.NO_FILE : Receipt.SAVED);
+        }
+        Optional<Receipt> refusal = add(submission.statements(), this::isOfCluster, "a member");
+        if (hasChanged) {
+            publish();
+        }
+        String name = submission.revokedName();
+        if (refusal.isPresent() || !isReady) {
+            return CompletableFuture.completedFuture(refusal.orElse(Receipt.NOT_READY));
+        } else if (!name.isEmpty()
+                && security.clients().rows(name, List.of()).stream().anyMatch(AccessList.Row::isCurrentToken)) {
+            return CompletableFuture.completedFuture(Receipt.OTHER_TOKEN);
+        }
+        return saver.flush()
+                .thenApply(isSaved -> isSaved ? Receipt.SAVED : Receipt.UNSAVED)
+                .completeOnTimeout(Receipt.UNSAVED, SAVE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    // --- clients
+
+    /// Adds the statements of a client, and passes them to all members.
+    ///
+    /// @throws NodeException if this node refuses one of them; it then adds none
+    public void submit(Submission submission, Consumer<AccessResult> done) {
+        List<AccessStatement> offered = submission.statements();
+        for (AccessStatement each : offered) {
+            statements.refusal(each, this::isOfCluster).ifPresent(refusal -> {
+                throw new NodeException(
+                        refusal == Receipt.FULL ? ErrorCode.QUOTA : ErrorCode.INVALID,
+                        "cannot change the access of '" + each.name() + "': this node " + refusal.reason);
+            });
+        }
+        statements.removeObsolete(offered.getFirst().time());
+        if (offered.stream().anyMatch(statements::exceedsLimit)) {
+            throw new NodeException(
+                    ErrorCode.QUOTA,
+                    "the cluster has reached its limit of " + Quantity.number(StatementSet.MAX_STATEMENTS)
+                            + " grants and revocations, or " + Quantity.bytes(StatementSet.MAX_BYTES)
+                            + "; only an expired grant frees its place, after 30 days");
+        }
+        settle();
+        offered.forEach(this::put);
+        // This node applies them in its own answer. So the members get the question first, and need not pull.
+        host.queries().ask(new ReceiptQuestion(submission, host.queries(), done));
+    }
+
+    public KnownClients clients() {
+        return security.clients();
+    }
+
+    /// See [StatementSet#commonHash]. Empty until the node is ready.
+    public String commonHash() {
+        if (commonHash.isEmpty() && isReady) {
+            commonHash = statements.commonHash();
+        }
+        return commonHash;
+    }
+
+    /// The used part of the limit.
+    public double usage() {
+        return statements.usage();
+    }
+
+    public boolean cannotSave() {
+        return saver.hasFailed();
+    }
+
+    /// Waits for the last write. Do not call it on the event loop.
+    public void awaitEnd() {
+        saver.close();
+    }
+}

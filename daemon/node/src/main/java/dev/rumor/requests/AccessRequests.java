@@ -1,0 +1,73 @@
+package dev.rumor.requests;
+
+import dev.rumor.access.ClusterAccess;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.client.AccessResult;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.ReaderText;
+import dev.rumor.host.NodeState;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.wire.questions.AccessCodec;
+import java.util.List;
+
+/// The requests of one client that list or change the access to the cluster.
+record AccessRequests(NodeRequests parts, Principal client) {
+
+    void list(String name, Answer<AccessList> answer) {
+        NodeSecurity security = requireAdmin();
+        answer.runOnLoop(() -> {
+            NodeState state = parts.node().view().state();
+            requireReady(state.status(), security);
+            // A long list would delay the event loop.
+            Thread.startVirtualThread(() -> answer.run(_ -> {
+                List<String> ids = security.clusterIds();
+                answer.succeeded(new AccessList(
+                        state.settings().cluster(),
+                        ids,
+                        client.rights().name(),
+                        security.clients().rows(name, ids)));
+            }));
+        });
+    }
+
+    /// A lone node raises its version, so that no release without revocations can join it or open its directory.
+    void change(List<AccessStatement> statements, String revokedName, Answer<AccessResult> answer) {
+        NodeSecurity security = requireAdmin();
+        ClusterAccess access = parts.node().access().orElseThrow();
+        Runnable submit = () -> access.submit(new AccessCodec.Submission(statements, revokedName), answer::succeeded);
+        answer.runOnLoop(() -> {
+            requireReady(parts.node().view().state().status(), security);
+            parts.keys().raiseVersion(ClusterVersion.V0_5, answer.then(_ -> answer.runOnLoop(submit)));
+        });
+    }
+
+    private NodeSecurity requireAdmin() {
+        Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
+        NodeSecurity security = parts.security();
+        if (security == null) {
+            throw new NodeException(
+                    ErrorCode.INVALID,
+                    "this node runs without security, so it has no tokens; start it with --secret-file and --access-file");
+        }
+        return security;
+    }
+
+    private static void requireReady(Status status, NodeSecurity security) {
+        if (status.clusterVersion().isBefore(ClusterVersion.V0_5)
+                && !status.heldBackBy().isEmpty()) {
+            throw new NodeException(
+                    ErrorCode.NEEDS_UPGRADE,
+                    "grants and revocations need the cluster version 0.5: upgrade "
+                            + ReaderText.abridge(status.heldBackBy()) + " and remove --max-cluster-version there");
+        } else if (security.awaitsGrants()) {
+            throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
+        }
+    }
+}

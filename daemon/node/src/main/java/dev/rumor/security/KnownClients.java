@@ -1,0 +1,173 @@
+package dev.rumor.security;
+
+import dev.rumor.client.AccessEntry;
+import dev.rumor.client.protocol.AccessList.Row;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Rights;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Decides about clients with the access file and the statements of one moment. A revocation precedes the file, and
+/// the file precedes a grant. The local token is not a part of this class, so nothing can revoke it.
+@NullMarked
+public final class KnownClients {
+
+    private static final Set<Rights.Action> WRITING =
+            Set.of(Rights.Action.SET, Rights.Action.DEPLOY, Rights.Action.ADMIN);
+
+    private final AccessRules file;
+    private final StatementIndex statements;
+    private final boolean acceptsCertificates;
+
+    KnownClients(AccessRules file, StatementIndex statements, boolean acceptsCertificates) {
+        this.file = file;
+        this.statements = statements;
+        this.acceptsCertificates = acceptsCertificates;
+    }
+
+    public boolean hasFile() {
+        return file != AccessRules.NONE;
+    }
+
+    public boolean isReady() {
+        return statements.isReady();
+    }
+
+    public Collection<AccessStatement> statements() {
+        return statements.bySubject().values();
+    }
+
+    /// Ignores revocations.
+    public Optional<Rights> inFile(String key) {
+        return file.ofKey(key);
+    }
+
+    boolean isRevoked(String subject) {
+        AccessStatement statement = statements.bySubject().get(subject);
+        return statement != null && statement.isRevocation();
+    }
+
+    boolean isAdmin(String key) {
+        return file.ofKey(key).filter(Rights::isAdmin).isPresent() && !isRevoked(key);
+    }
+
+    /// Without an admin, a node can verify no statement.
+    public boolean hasAdmin() {
+        return file.namesByKey().keySet().stream().anyMatch(this::isAdmin);
+    }
+
+    public boolean isByAdmins(AccessStatement statement) {
+        for (String each : statement.signers()) {
+            if (!isAdmin(each)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    Optional<Rights> ofKey(String key) {
+        return isRevoked(key)
+                ? Optional.empty()
+                : file.ofKey(key).or(() -> granted(statements.bySubject().get(key)));
+    }
+
+    Optional<Rights> ofBearerHash(String hash) {
+        Optional<String> key = file.keyOfBearerHash(hash);
+        return key.isPresent()
+                ? ofKey(key.get())
+                : granted(statements.byBearerHash().get(hash));
+    }
+
+    private Optional<Rights> granted(@Nullable AccessStatement grant) {
+        return grant != null && isReady() && state(grant).equals(AccessEntry.ACTIVE)
+                ? Optional.of(grant.rights())
+                : Optional.empty();
+    }
+
+    /// One of the states of [AccessEntry].
+    public String state(AccessStatement statement) {
+        if (statement.isRevocation()) {
+            return AccessEntry.REVOKED;
+        } else if (!isByAdmins(statement)) {
+            return AccessEntry.ORPHANED;
+        }
+        return statement.hasExpired(System.currentTimeMillis()) ? AccessEntry.EXPIRED : AccessEntry.ACTIVE;
+    }
+
+    /// Whether an unknown token may have a grant that this node lacks.
+    boolean awaitsGrants() {
+        return !isReady() && hasAdmin();
+    }
+
+    /// Why a token has no rights, as a sentence for the user; empty if it is unknown.
+    Optional<String> refusal(String key) {
+        if (awaitsGrants() && !isRevoked(key)) {
+            return Optional.of(Handshake.NOT_READY);
+        }
+        return Optional.ofNullable(statements.bySubject().get(key)).map(statement -> switch (state(statement)) {
+            case AccessEntry.REVOKED -> "the token was revoked";
+            case AccessEntry.EXPIRED -> "the token has expired";
+            default -> "the signer of the grant is no longer an admin; see 'rumor access sign'";
+        });
+    }
+
+    /// The statement itself names the signer only for the time after it has left the file.
+    public String signerName(AccessStatement statement) {
+        return file.ofKey(statement.signers().getFirst()).map(Rights::name).orElseGet(statement::signerName);
+    }
+
+    /// @param name a name or an id; empty for all clients
+    /// @return sorted by subject
+    public List<Row> rows(String name, List<String> clusterIds) {
+
+        Map<String, Row> rows = new TreeMap<>();
+        for (AccessStatement each : statements()) {
+            if (name.isEmpty() || name.equals(each.name()) || name.equals(AccessStatement.idOf(each.subject()))) {
+                boolean isOutdated = !isByAdmins(each) || !each.isForAny(clusterIds);
+                rows.put(each.subject(), Row.of(each, state(each), signerName(each), isOutdated));
+            }
+        }
+        fileRows().stream()
+                .filter(each -> name.isEmpty()
+                        || name.equals(each.entry().name())
+                        || name.equals(each.entry().id()))
+                .forEach(each -> rows.put(each.subject(), each));
+        return List.copyOf(rows.values());
+    }
+
+    /// The clients of the file that the node accepts. A name without such a token stands for its certificates.
+    private List<Row> fileRows() {
+        List<Row> rows = new ArrayList<>();
+        Set<String> withoutToken = new HashSet<>(acceptsCertificates ? file.names() : Set.of());
+        file.namesByKey().forEach((key, name) -> {
+            if (!isRevoked(key)) {
+                rows.add(Row.ofFile(key, name, AccessStatement.idOf(key), file.text(name)));
+                withoutToken.remove(name);
+            }
+        });
+        withoutToken.forEach(name -> rows.add(Row.ofFile("~" + name, name, AccessEntry.CERTIFICATE, file.text(name))));
+        return rows;
+    }
+
+    /// The clients of the file that can change keys, as `NAME (ID)`, and whether each is meant for only some hosts.
+    public SortedMap<String, Boolean> writers() {
+        SortedMap<String, Boolean> writers = new TreeMap<>();
+        for (Row row : fileRows()) {
+            String name = row.entry().name();
+            if (file.ofName(name).orElseThrow().rules().stream().anyMatch(rule -> WRITING.contains(rule.action()))) {
+                writers.put(name + " (" + row.entry().id() + ")", file.isLocal(name) || file.isLocal(row.subject()));
+            }
+        }
+        return writers;
+    }
+}
