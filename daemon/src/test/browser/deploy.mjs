@@ -72,7 +72,9 @@ async function aDeployerApprovesAndUndoes(page) {
   await api("PUT", "keys/web/rate?wait=all", "100");
   const plan = { changes: [{ key: "web/rate", value: "200" }], stages: "1,all", soak: "1s", approve_after: [1], message: "Raise the rate" };
   const { rollout } = JSON.parse(await api("POST", "deployments", JSON.stringify(plan)));
-  await page.goto(`${url}#/rollout?id=${rollout.id}`);
+  await page.goto(`${url}#/`);
+  await shows(page, "#deployments tr", /web\/rate.*Raise the rate.*stage 1 of 2.*local/);
+  await page.click(`#deployments a[href="#/rollout?id=${rollout.id}"]`);
   await shows(page, "#waiting", "approv");
   await shows(page, "#rollout", /Remaining\s*at least 1.0 s\s*Deadline/);
   await shows(page, "#coverage .badge", /^\s*tested/);
@@ -91,6 +93,8 @@ async function aDeployerApprovesAndUndoes(page) {
   await page.locator("#coverage a").click();
   await shows(page, "#history li", /too fast.*ci on n1/);
   assert.deepEqual(await buttons(page), ["Show values", "Ask again"]);
+  await page.goto(`${url}#/`);
+  await shows(page, "#recent li:first-child", /web\/rate.*too fast.*ci on n1/);
 }
 
 await api("PUT", "keys/shop.json", "{}");

@@ -257,6 +257,8 @@ async function aFailingCheckEndsARollout(page) {
   await page.goto(`${url}#/`);
   await shows(page, "#findings tr", /limits\/rate.*failed in stage 1/);
   await shows(page, "#findings tr", /critical\s*web.*1 of 1 instance is critical/);
+  await shows(page, "#recent li", MARKUP);
+  assert.equal(await page.locator("img, u").count(), 0);
   await page.screenshot({ path: `${screenshots}/findings.png` });
 }
 
@@ -288,6 +290,8 @@ await open(unreadyUrl, {}, async page => {
   await shows(page, "#summary.bad", /Not ready.*--seeds/);
   await shows(page, "#findings tr", /critical\s*n3.*--seeds/);
   await shows(page, "#findings tr", /unknown\s*services/);
+  for (const card of ["#deployments", "#recent"]) await shows(page, `${card} [role=alert]`, "--seeds");
+  assert.doesNotMatch(await page.innerText("main"), /No deployment|No writes/);
 });
 
 await browser.close();

@@ -8,6 +8,7 @@ const [, , url, screenshots] = process.argv;
 
 const open = (options, check) => openAt(url, options, check);
 const text = (page, selector) => page.locator(selector).innerText();
+const width = page => page.evaluate(() => document.documentElement.scrollWidth);
 
 await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#self", "n1");
@@ -19,7 +20,14 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#findings tr", /critical\s*n5.*absent.*rumor evict n5/);
   await shows(page, "#findings", "4 of 5 members answered");
   const top = async selector => (await page.locator(selector).boundingBox()).y;
-  assert.ok(await top("#findings") < await top("#broadcast-form"));
+  assert.ok(await top("#findings") < await top("#deployments"));
+  await shows(page, "#deployments", "No deployment is running.");
+  await shows(page, "#recent li", "flags/a, flags/b, hosts/web-0 and at least 97 more");
+  assert.doesNotMatch(await text(page, "#recent"), /<i>on/, "values are hidden");
+  assert.equal(await page.locator("#broadcast-form, #tail, #spread, #rate, #delivery").count(), 0);
+  await page.screenshot({ path: `${screenshots}/overview.png`, fullPage: true });
+  await page.keyboard.press("6");
+  await page.waitForSelector("#broadcast-form");
 
   // Most programs receive events with `onmessage`.
   assert.equal(await page.evaluate(() => new Promise(received => {
@@ -103,6 +111,7 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
 
 await open({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" }, async page => {
   await shows(page, "#summary", "n5 is absent");
+  await page.getByRole("link", { name: "Broadcasts" }).click();
   await shows(page, "#tail li .text", "<b>hello</b> from the page");
   await page.screenshot({ path: `${screenshots}/dark.png`, fullPage: true });
 });
@@ -110,11 +119,13 @@ await open({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" }, asyn
 await open({ viewport: { width: 375, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }, async page => {
   await shows(page, "#summary", "n5 is absent");
   await shows(page, "#findings tr", "rumor evict n5");
-  const [pageWidth, screenWidth] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
-  assert.ok(pageWidth <= screenWidth, `the page is ${pageWidth} pixels wide, the screen ${screenWidth}`);
+  await shows(page, "#recent li", /flags\/b\s*deleted/);
+  assert.equal(await width(page), 375);
+  await page.getByRole("link", { name: "Broadcasts" }).tap();
   await page.fill("#payload", "from a phone");
   await page.tap("#broadcast-form button");
   await shows(page, "#tail li .text", "from a phone");
+  assert.equal(await width(page), 375);
   await page.screenshot({ path: `${screenshots}/phone.png`, fullPage: true });
   await page.getByRole("link", { name: "Keys" }).tap();
   await page.fill("#prefix", "flags/");

@@ -13,7 +13,7 @@ const strayRequests = [];
 async function openAndBroadcast(url, payload) {
   const page = await context.newPage();
   page.on("request", request => request.url().startsWith(url) || strayRequests.push(request.url()));
-  await page.goto(url);
+  await page.goto(`${url}#/broadcasts`);
   await shows(page, "#self", "n1");
   await page.fill("#payload", payload);
   await page.keyboard.press("Enter");

@@ -1,11 +1,12 @@
 // Tests the dashboard of a node that uses security. DashboardIT starts the node and runs this script.
-// Arguments: the URL of the dashboard, the directory for the screenshots, and the text of a token file.
+// Arguments: the URL of the dashboard, the directory for the screenshots, the text of a token file, and that of a token
+// without rights for keys.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { browser } from "./chromium.mjs";
 import { press } from "./dashboard.mjs";
 
-const [, , url, screenshots, token] = process.argv;
+const [, , url, screenshots, token, metricsToken] = process.argv;
 
 const page = await browser.newPage({ ignoreHTTPSErrors: true, viewport: { width: 1100, height: 800 } });
 const errors = [];
@@ -25,8 +26,12 @@ await page.screenshot({ path: join(screenshots, "sign-in.png") });
 await signIn(token);
 await shows("#self", "n1");
 await page.reload();
-await shows("#tail", "lacks the right 'read'");
 await shows("#findings", /1 of 1 member answered.*can hide rollouts and services/);
+await shows("#deployments", "No deployment of your keys is running.");
+await shows("#recent", /flags\/a, flags\/b.*can hide the changes of other keys/);
+assert.doesNotMatch(await page.innerText("#recent"), /hosts\//);
+await page.goto(`${url}#/broadcasts`);
+await shows("#tail", "lacks the right 'read'");
 assert.equal(await page.locator("#broadcast-form").count(), 0);
 await page.goto(`${url}#/services`);
 await shows("#services", "discover");
@@ -47,5 +52,8 @@ await shows("#history li", "viewer on n1");
 await page.screenshot({ path: join(screenshots, "signed-in.png") });
 await page.click("#sign-out");
 await shows("#sign-in", "requires a token");
+await page.goto(url);
+await signIn(metricsToken);
+for (const card of ["#deployments", "#recent"]) await shows(card, "your token needs the right get");
 assert.deepEqual(errors, []);
 await browser.close();

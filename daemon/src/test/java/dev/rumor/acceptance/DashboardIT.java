@@ -72,9 +72,12 @@ class DashboardIT {
     void theDashboardOfASecuredNodeAsksForATokenOnce() throws Exception {
         Browser browser = Browser.required();
         Token token = Token.generate("viewer", Token.Trust.ofKeys(List.of()));
+        Token monitor = Token.generate("monitor", Token.Trust.ofKeys(List.of()));
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
         Path access = Files.writeString(
-                directory.resolve("access"), "viewer get flags/ set flags/b\nviewer token " + token.id());
+                directory.resolve("access"),
+                "viewer get flags/ set flags/b\nviewer token " + token.id() + "\nmonitor metrics\nmonitor token "
+                        + monitor.id());
         DaemonNode server = start(
                 "n1",
                 Map.of("http", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
@@ -82,7 +85,11 @@ class DashboardIT {
         setKeys(server.rumor());
         Files.createDirectories(SCREENSHOTS);
         browser.check(
-                "sign-in.mjs", "https://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS, token.encode());
+                "sign-in.mjs",
+                "https://" + server.httpAddress().orElseThrow() + "/",
+                SCREENSHOTS,
+                token.encode(),
+                monitor.encode());
     }
 
     @Test

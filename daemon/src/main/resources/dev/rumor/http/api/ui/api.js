@@ -44,6 +44,9 @@ export async function request(target, options) {
 
 export const call = async (target, options = {}) => (await request(target, options)).json();
 
+// On a node that is not ready, the request could wait, and occupy one of the few connections of the browser.
+export const callIfReady = path => request("ready", {}).then(answer => answer.text()).then(() => call(path));
+
 // Returns null if the key does not exist.
 export async function readKey(key, parameters) {
   try {

@@ -3,6 +3,7 @@ import { render } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Access, Account, SignIn } from "./access.js";
 import { call, request } from "./api.js";
+import { Broadcasts } from "./broadcasts.js";
 import { clusterSummary, useCluster, useClusterStream } from "./cluster.js";
 import { Folder } from "./folder.js";
 import { FolderHistory } from "./folder-history.js";
@@ -24,6 +25,7 @@ const TABS = Object.entries({
   Rollouts: { rollouts: Rollouts, rollout: Rollout },
   Services: { services: Services, service: Service },
   Members: { members: Members, member: Member },
+  Broadcasts: { broadcasts: Broadcasts },
 });
 
 function Header({ tab, subject, access }) {

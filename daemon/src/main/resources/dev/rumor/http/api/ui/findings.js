@@ -1,7 +1,7 @@
 // What needs attention: the findings of `rumor doctor`, failed rollouts and failing services.
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
-import { call, nodeTime, request } from "./api.js";
+import { call, callIfReady, nodeTime } from "./api.js";
 import { number, plural } from "./format.js";
 import { usePoll } from "./hooks.js";
 import { rolloutTitle } from "./rollouts.js";
@@ -37,9 +37,6 @@ const rowsOf = ({ data, error }, view, convert) => error
   ? [{ severity: "unknown", kind: "unknown", subject: view, href: link(view), message: error.message, remedy: "open the dashboard of another member" }]
   : data ? convert(data) : [];
 
-// On a node that is not ready, the request could wait, and occupy one of the few connections of the browser.
-const callIfReady = path => request("ready", {}).then(answer => answer.text()).then(() => call(path));
-
 const row = finding => html`
   <tr>
     <td><${Badge} state=${finding.severity} /></td>
@@ -47,10 +44,9 @@ const row = finding => html`
     <td>${finding.message}<p class="soft small">${finding.remedy}</p></td>
   </tr>`;
 
-export function Findings() {
-  const { mayGet, mayGetAny, mayDiscoverAny, mayDiscoverAll } = useAccess(), [showsAll, setShowsAll] = useState(false);
+export function Findings({ rollouts }) {
+  const { mayGet, mayDiscoverAny, mayDiscoverAll } = useAccess(), [showsAll, setShowsAll] = useState(false);
   const doctor = usePoll(() => call("v1/doctor"), [], POLL), report = doctor.data;
-  const rollouts = usePoll(async () => mayGetAny && callIfReady("v1/rollouts"), [], POLL);
   const services = usePoll(async () => mayDiscoverAny && callIfReady("v1/health"), [], POLL);
   const all = [...report?.findings.map(ofMember) ?? [], ...rowsOf(rollouts, "rollouts", ofRollouts), ...rowsOf(services, "services", ofServices)]
     .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));

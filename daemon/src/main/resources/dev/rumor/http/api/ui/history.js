@@ -7,7 +7,7 @@ import { Author, Badge, Card, KeyLink, Pending, Problem, html } from "./widgets.
 
 const PAGE_WRITES = 25;
 
-function extent({ entries, complete, begins }) {
+export function extent({ entries, complete, begins }) {
   if (!complete) return `This node knows all writes since ${formatTime(begins)}. Older ones can exist.`;
   return entries.length ? "" : "No writes.";
 }

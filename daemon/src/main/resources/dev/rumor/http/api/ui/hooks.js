@@ -3,19 +3,22 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { follow } from "./api.js";
 
 const POLL_MS = 2000;
+const COSTLY_PAUSE_FACTOR = 20;
 
 // Loads data, and repeats this after `every` milliseconds until `until` accepts the data. Views poll, because a
 // browser opens at most six connections to one host. If the node fails, the last data stays next to the error.
-export function usePoll(load, inputs, { every = POLL_MS, until = () => false } = {}) {
+// With `isCostly`, the pause grows with the time of the load, so that an open page cannot keep a large node busy.
+export function usePoll(load, inputs, { every = POLL_MS, until = () => false, isCostly } = {}) {
   const subject = JSON.stringify(inputs);
   const [result, setResult] = useState({});
   const [round, setRound] = useState(0);
   useLayoutEffect(() => {
-    let timer, isActive = true;
+    let timer, isActive = true, pause = every;
     async function poll() {
       try {
         if (!document.hidden) {
-          const data = await load();
+          const start = performance.now(), data = await load();
+          if (isCostly) pause = Math.max(every, COSTLY_PAUSE_FACTOR * (performance.now() - start));
           if (isActive) setResult({ subject, data });
           if (until(data)) return;
         }
@@ -25,7 +28,7 @@ export function usePoll(load, inputs, { every = POLL_MS, until = () => false } =
         if (error.code === "denied") return;
       }
       // A hidden page loads nothing, and must not wait for a long interval when it is shown.
-      if (isActive) timer = setTimeout(poll, document.hidden ? Math.min(every, POLL_MS) : every);
+      if (isActive) timer = setTimeout(poll, document.hidden ? Math.min(every, POLL_MS) : pause);
     }
     poll();
     return () => { isActive = false; clearTimeout(timer); };

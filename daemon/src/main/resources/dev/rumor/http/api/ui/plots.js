@@ -1,4 +1,4 @@
-// The figures of the overview.
+// The figures about broadcasts.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WINDOW_MS, deliveries, isOutdated, missingMembers, rates, spreads, useCluster } from "./cluster.js";
 import { formatDuration, number } from "./format.js";

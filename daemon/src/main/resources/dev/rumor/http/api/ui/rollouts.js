@@ -53,15 +53,17 @@ const hostRow = host => html`
     <td><${Badge} state=${host.state} /> <${Foreign} text=${host.reason} /></td>
   </tr>`;
 
+export const RolloutList = ({ rollouts }) => html`
+  <${Listing} items=${rollouts} noun="rollout" columns=${["Keys", "State", "Progress", "Author", "Started"]}
+    words=${each => [each.id, each.state, each.author, each.message, ...each.keys]} row=${rolloutRow} />`;
+
 export function Rollouts() {
   const result = usePoll(() => call("v1/rollouts"), []), access = useAccess();
   return html`
     <${Card} id="rollouts" title="Rollouts"
         aside=${access.mayCreateIn("") && html`<p>To start one, edit a <a href=${link("keys")}>key</a> and choose “Roll out in stages”.</p>`}>
       <${Pending} of=${result} />
-      ${result.data && html`
-        <${Listing} items=${result.data} noun="rollout" columns=${["Keys", "State", "Progress", "Author", "Started"]}
-          words=${each => [each.id, each.state, each.author, each.message, ...each.keys]} row=${rolloutRow} />`}
+      ${result.data && html`<${RolloutList} rollouts=${result.data} />`}
       ${!access.mayGet("") && html`<p class="soft small">Your token can hide the rollouts of other keys.</p>`}
     <//>`;
 }
