@@ -97,6 +97,19 @@ async function aDeployerApprovesAndUndoes(page) {
   await shows(page, "#recent li:first-child", /web\/rate.*too fast.*ci on n1/);
 }
 
+async function aFailedRolloutShowsItsErrorFirst(page) {
+  const plan = { changes: [{ key: "web/rate", value: "broken" }], stages: "1,all" };
+  await api("POST", "deployments", JSON.stringify(plan));
+  await page.goto(`${url}#/rollouts`);
+  await page.locator("#rollouts tr", { hasText: "exit code 1" }).getByRole("link").click();
+  await shows(page, "#failure:first-of-type", /Failed in stage 1.*exit code 1.*<u>reload<\/u> on n[12]/);
+  assert.equal(await page.locator("pre:visible").count(), 0, "the output can quote a hidden value");
+  await press(page, "Show values");
+  await shows(page, "#failure pre", "<img src=x>");
+  assert.equal(await page.locator("img, u").count(), 0);
+  await screenshot(page, "failed");
+}
+
 await api("PUT", "keys/shop.json", "{}");
 
 await open(url, { viewport, bearer: admin, refusedKey: "shop.json" }, async page => {
@@ -111,5 +124,7 @@ await open(`${url}#/key?name=web/rate`, { viewport, bearer: deployer }, async pa
   assert.equal(await page.locator("#usage pre").count(), 0);
   await aDeployerApprovesAndUndoes(page);
 });
+
+await open(url, { viewport, bearer: admin }, aFailedRolloutShowsItsErrorFirst);
 
 await browser.close();

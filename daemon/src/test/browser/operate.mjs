@@ -237,7 +237,9 @@ async function aRolloutIsShownAbortedAndPromoted(page) {
   await shows(page, "#rollout .badge", "aborted");
   assert.equal(await stored("limits/rate"), "100");
   await rollOut(page, "300");
-  await press(page, "Promote", "Promote rollout");
+  await press(page, "Promote");
+  await shows(page, "#command", /Promote skips the remaining stages.*Approve only continues/);
+  await press(page, "Promote rollout");
   await shows(page, "#rollout .badge", "completed");
   assert.equal(await stored("limits/rate"), "300");
 }
@@ -250,6 +252,7 @@ async function aFailingCheckEndsARollout(page) {
   await page.goBack();
   await api("PUT", "checks/service:web?status=critical", MARKUP);
   await shows(page, "#hosts tr", /n1.*failed.*web/);
+  await shows(page, "#failure:first-of-type [role=alert]", /n1.*web/);
   await page.goto(`${url}#/services`);
   await shows(page, "#failing", MARKUP);
   await page.getByRole("link", { name: "web" }).click();

@@ -7,14 +7,18 @@ import { Card, Confirm, Field, html } from "./widgets.js";
 const isOpen = rollout => !rollout.ended;
 
 const COMMANDS = {
-  Approve: { applies: rollout => rollout.awaits_approval, style: "main", effect: "The rollout continues after this stage." },
+  Approve: {
+    applies: rollout => rollout.awaits_approval, style: "main",
+    effect: "The rollout continues after this stage. The remaining stages and their checks still run.",
+  },
   Resume: {
     applies: rollout => rollout.state === "paused" && !rollout.awaits_approval,
     effect: "This node takes over the rollout and continues it.",
   },
   Promote: {
     applies: isOpen, needsSet: true, isDangerous: true,
-    effect: "The new values become stable on all hosts at once, without the remaining stages and their checks.",
+    effect: "Promote skips the remaining stages and their checks: the new values become stable on all hosts at once. "
+      + "Approve only continues a rollout that waits for an approval, and skips nothing.",
   },
   Abort: { applies: isOpen, style: "danger", isDangerous: true, effect: "All hosts return to the stable values." },
   Undo: {
@@ -29,7 +33,7 @@ export function CommandButtons({ rollout, onChoose }) {
   const { mayChange, mayDeploy } = useAccess();
   const isAllowed = ({ needsSet }) => !rollout.hidden_keys && rollout.keys.every(needsSet ? mayChange : mayDeploy);
   return Object.entries(COMMANDS).map(([name, command]) => command.applies(rollout) && isAllowed(command) && html`
-    <button key=${name} class=${command.style} onClick=${() => onChoose(name)}>${name}</button>`);
+    <button key=${name} class=${command.style} title=${command.effect} onClick=${() => onChoose(name)}>${name}</button>`);
 }
 
 // `onClose` gets a sentence if the state of the rollout does not show the result.

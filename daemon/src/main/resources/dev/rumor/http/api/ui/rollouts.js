@@ -1,14 +1,16 @@
 // The list of rollouts, and one rollout as a picture of its hosts.
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
-import { call, readKey, url } from "./api.js";
+import { call, nodeTime, readKey, url } from "./api.js";
 import { formatDuration, formatTime, number, plural } from "./format.js";
 import { useLoad, usePoll } from "./hooks.js";
 import { Command, CommandButtons, rolloutPath } from "./rollout-commands.js";
+import { FailedCommands } from "./usage.js";
 import { Diff, Reveal, Value } from "./value.js";
 import { Age, Author, Badge, Card, Facts, Foreign, KeyLink, KeyName, Listing, Outcome, Pending, Tiles, html, link, tone } from "./widgets.js";
 
 const POLL_MS = 1000;
+const OUTPUT_AGE_MS = 3_600_000;
 const MAX_NAMED_HOSTS = 40;
 const MAX_NAMED_KEYS = 3;
 const HOST_STATES = ["failed", "silent", "soaking", "healthy", "waiting", "skipped"];
@@ -38,7 +40,11 @@ const ending = ({ state }) => state === "completed"
 
 const rolloutRow = rollout => html`
   <tr key=${rollout.id}>
-    <td><a href=${link("rollout", { id: rollout.id })}>${rolloutTitle(rollout)}</a><p class="soft small">${rollout.message}</p></td>
+    <td>
+      <a href=${link("rollout", { id: rollout.id })}>${rolloutTitle(rollout)}</a>
+      ${rollout.state === "failed" && html`<p class="bad small text"><${Foreign} text=${rollout.reason} /></p>`}
+      <p class="soft small">${rollout.message}</p>
+    </td>
     <td><${Badge} state=${rollout.state} /></td>
     <td>stage ${rollout.stage} of ${rollout.stages.length}${rollout.awaits_approval && html`<p class="warm small">needs approval</p>`}</td>
     <td><${Author} of=${rollout} /></td>
@@ -104,9 +110,21 @@ function Changes({ rollout }) {
     <//>`;
 }
 
+function Failure({ rollout, isShown }) {
+  const names = rollout.hosts.filter(host => host.state === "failed").map(host => host.name);
+  return html`
+    <${Card} id="failure" title="Failed in stage ${rollout.stage}">
+      <p class="notice bad" role="alert"><${Foreign} text=${rollout.reason} /></p>
+      ${nodeTime() - Date.parse(rollout.ended) > OUTPUT_AGE_MS
+        ? html`<p class="soft small">Hosts keep the output of a failed command only for an hour.</p>`
+        : rollout.keys.length > 0 && html`<${FailedCommands} keys=${rollout.keys} names=${names} isShown=${isShown} />`}
+    <//>`;
+}
+
 const Progress = ({ rollout }) => html`
   <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${rollout.state} /></span>`}>
-    ${rollout.reason && !rollout.awaits_approval && html`<p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
+    ${rollout.reason && !rollout.awaits_approval && rollout.state !== "failed" && html`
+      <p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
     ${rollout.waiting_for && html`
       <p id="waiting" class=${rollout.awaits_approval && "notice warm"}>Waiting for <${Foreign} text=${rollout.waiting_for} />.</p>`}
     ${rollout.state === "completed" && rollout.untested_keys > 0 && html`
@@ -154,6 +172,7 @@ export function Rollout({ query: { id = "" } }) {
       </div>
     </div>
     <${Pending} of=${result} />
+    ${rollout.state === "failed" && html`<${Failure} rollout=${rollout} isShown=${isShown} />`}
     ${command ? html`<${Command} key=${command} name=${command} rollout=${rollout} onClose=${close} />` : html`<${Outcome} text=${outcome} />`}
     <${Progress} rollout=${rollout} />
     ${isShown && html`<${Changes} rollout=${rollout} />`}

@@ -8,6 +8,8 @@ import { Age, Badge, Card, Foreign, KeyName, Listing, Pending, html } from "./wi
 // Each question goes to all members.
 const POLL = { every: 30_000 };
 const TYPING_MS = 500;
+// The hosts of a stage usually fail for the same reason.
+const MAX_EXPLAINED_HOSTS = 3;
 const KINDS = { read: "has read", poll: "polls", watch: "watches", command: "watches" };
 
 const hasFailed = client => client?.command?.state === "failed";
@@ -40,19 +42,22 @@ export function UsageSummary({ of: { data, error }, name, isFolder }) {
   return html`<span class="usage soft">${parts.length ? parts.map((part, k) => [k > 0 && ", ", part]) : "no users"}</span>`;
 }
 
-// The failure of a rollout is still shown after the command has applied the stable values. The output can quote
-// a value, so it is folded while the values are hidden.
+// The output can quote a value, so it is folded while the values are hidden.
+const Output = ({ command, isShown }) => html`
+  ${command.output && html`
+    <details open=${isShown}>
+      <summary class="soft small">Last lines of the output</summary>
+      <pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>
+    </details>`}
+  ${command.output_hidden && html`
+    <p class="soft small">To see the output, you need the right admin, or the watcher must use <code>--share-output</code> and you
+      ${" "}need the right to get its whole prefix.</p>`}`;
+
+// The failure of a rollout is still shown after the command has applied the stable values.
 const Failure = ({ command, isShown }) => html`
   <tr class="details"><td colspan="4">
     <p class="bad">${command.state !== "failed" && "Earlier failure: "}<${Foreign} text=${command.reason} /></p>
-    ${command.output && html`
-      <details open=${isShown}>
-        <summary class="soft small">Last lines of the output</summary>
-        <pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>
-      </details>`}
-    ${command.output_hidden && html`
-      <p class="soft small">To see the output, you need the right admin, or the watcher must use <code>--share-output</code> and you
-        ${" "}need the right to get its whole prefix.</p>`}
+    <${Output} command=${command} isShown=${isShown} />
   </td></tr>`;
 
 const scope = ({ key, prefix }) => !prefix ? "this key" : key ? html`the prefix <${KeyName} name=${key} />` : "all keys";
@@ -98,4 +103,29 @@ export function Usage({ name, isShown }) {
       <${Pending} of=${result} />
       ${result.data && html`<${Users} hosts=${result.data.hosts} isShown=${isShown} />`}
     <//>`;
+}
+
+function commonPrefix(keys) {
+  const characters = [...keys[0]];
+  for (const key of keys) while (!key.startsWith(characters.join(""))) characters.pop();
+  return characters.join("");
+}
+
+// A rollout does not contain the output of its failed commands, so the page asks the hosts in `names`.
+export function FailedCommands({ keys, names, isShown }) {
+  const result = usePoll(() => call(url("v1/usage", { prefix: commonPrefix(keys) })), [names], POLL);
+  const uses = ({ key, prefix }) => keys.some(each => prefix ? each.startsWith(key) : each === key);
+  function explain(host) {
+    const failed = host.clients.filter(client => client.command?.reason && uses(client));
+    if (!failed.length && canHaveMore(host)) {
+      return html`<p class="soft small">The output of ${host.name} is unknown${host.reason && `: ${host.reason}`}.</p>`;
+    }
+    return failed.map(({ command }) => html`
+      <p>Latest failure of <code><${Foreign} text=${command.program} /></code> on ${host.name}:${" "}
+        <${Foreign} text=${command.reason} /></p>
+      <${Output} command=${command} isShown=${isShown} />`);
+  }
+  return html`
+    <${Pending} of=${result} />
+    ${result.data?.hosts.filter(host => names.includes(host.name)).slice(0, MAX_EXPLAINED_HOSTS).map(explain)}`;
 }
