@@ -239,6 +239,7 @@ async function aRolloutIsShownAbortedAndPromoted(page) {
   await rollOut(page, "300");
   await press(page, "Promote");
   await shows(page, "#command", /Promote skips the remaining stages.*Approve only continues/);
+  await shows(page, "button:focus", "Cancel");
   await press(page, "Promote rollout");
   await shows(page, "#rollout .badge", "completed");
   assert.equal(await stored("limits/rate"), "300");

@@ -27,14 +27,16 @@ export function useAccess() {
 }
 
 // The message and the author of a change, and their fields. With security, the author is the name of the token.
+// Without `setMessage`, there is no field for a message.
 export function useNote(message, setMessage) {
   const { secured } = useAccess();
   const [author, setAuthor] = useState(secured ? "" : localStorage.getItem("author") ?? "");
   const remember = name => { setAuthor(name); localStorage.setItem("author", name); };
-  return [{ message, author }, html`
+  return [{ message, author }, (setMessage || !secured) && html`
     <div class="row">
-      <${Field} label="Message" placeholder="the reason for this change" value=${message} onValue=${setMessage} />
-      ${!secured && html`<${Field} label="Your name" value=${author} onValue=${remember} />`}
+      ${setMessage && html`
+        <${Field} label="Message" placeholder="the reason for this change" value=${message} onValue=${setMessage} />`}
+      ${!secured && html`<${Field} label="Your name" name="author" value=${author} onValue=${remember} />`}
     </div>`];
 }
 

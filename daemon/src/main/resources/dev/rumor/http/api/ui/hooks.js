@@ -74,12 +74,12 @@ export function useAction() {
 }
 
 // Moves the focus to the first field of a new form, or else to its last button, which cancels. When the form closes,
-// the focus returns.
+// the focus returns. The author's field is skipped, or a second Enter would confirm a command such as Promote.
 export function useFocus() {
   const form = useRef();
   useLayoutEffect(() => {
     const opener = document.activeElement;
-    (form.current.querySelector("input, textarea") ?? [...form.current.elements].at(-1)).focus();
+    (form.current.querySelector("input:not([name=author]), textarea") ?? [...form.current.elements].at(-1)).focus();
     return () => (opener.matches("main *") ? opener : document.querySelector("main"))?.focus({ preventScroll: true });
   }, []);
   return form;

@@ -38,7 +38,8 @@ export function CommandButtons({ rollout, onChoose }) {
 
 // `onClose` gets a sentence if the state of the rollout does not show the result.
 export function Command({ name, rollout, onClose }) {
-  const [tolerate, setTolerate] = useState(""), [note, noteFields] = useNote(...useState(""));
+  const [tolerate, setTolerate] = useState(""), [message, setMessage] = useState("");
+  const [note, noteFields] = useNote(message, name === "Undo" && setMessage);
   const { mayChange } = useAccess(), { effect, isDangerous } = COMMANDS[name];
   const [chosenStage] = useState(rollout.stage);
   async function send() {
@@ -50,7 +51,7 @@ export function Command({ name, rollout, onClose }) {
     <${Card} id="command" title=${name}>
       <${Confirm} label="${name} rollout" isDangerous=${isDangerous} onConfirm=${send} onCancel=${() => onClose()}>
         <p>${effect}</p>
-        ${name === "Undo" && noteFields}
+        ${noteFields}
         ${name === "Resume" && rollout.keys.every(mayChange) && html`
           <${Field} label="Tolerated silent hosts" type="number" min="0" placeholder=${rollout.tolerate} value=${tolerate} onValue=${setTolerate} />`}
       <//>

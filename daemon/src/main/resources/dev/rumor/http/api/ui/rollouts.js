@@ -7,7 +7,9 @@ import { useLoad, usePoll } from "./hooks.js";
 import { Command, CommandButtons, rolloutPath } from "./rollout-commands.js";
 import { FailedCommands } from "./usage.js";
 import { Diff, Reveal, Value } from "./value.js";
-import { Age, Author, Badge, Card, Facts, Foreign, KeyLink, KeyName, Listing, Outcome, Pending, Tiles, html, link, tone } from "./widgets.js";
+import {
+  Age, Author, Badge, Card, Facts, Foreign, KeyLink, KeyName, Listing, Outcome, Pending, Table, Tiles, html, link, tone,
+} from "./widgets.js";
 
 const POLL_MS = 1000;
 const OUTPUT_AGE_MS = 3_600_000;
@@ -17,6 +19,7 @@ const HOST_STATES = ["failed", "silent", "soaking", "healthy", "waiting", "skipp
 const ROLES = {
   user: "user", member: "member", unknown: "usage unknown", absent: "absent at the start", maintenance: "in maintenance", left: "has left",
 };
+const ACTIONS = { approve: "Approved", promote: "Promoted", abort: "Aborted", resume: "Resumed", undo: "Undone" };
 const COVERAGE = {
   untested: "The key has users, and none has tested the new value.",
   unknown: "No user is known, but some hosts could not say whether they use the key.",
@@ -149,6 +152,12 @@ const Progress = ({ rollout }) => html`
     }} />
   <//>`;
 
+const actionRow = ({ action, author, verified, time }) => html`
+  <tr>
+    <td>${ACTIONS[action] ?? action} by <${Author} of=${{ author, author_verified: verified }} /></td>
+    <td class="soft"><time datetime=${time}>${formatTime(time)}</time></td>
+  </tr>`;
+
 const coverageRow = ({ key, state }) => html`
   <tr key=${key}><td><${KeyLink} name=${key} /></td><td><${Badge} state=${state} /> <span class="soft">${COVERAGE[state]}</span></td></tr>`;
 
@@ -175,6 +184,10 @@ export function Rollout({ query: { id = "" } }) {
     ${rollout.state === "failed" && html`<${Failure} rollout=${rollout} isShown=${isShown} />`}
     ${command ? html`<${Command} key=${command} name=${command} rollout=${rollout} onClose=${close} />` : html`<${Outcome} text=${outcome} />`}
     <${Progress} rollout=${rollout} />
+    ${rollout.actions?.length > 0 && html`
+      <${Card} id="actions" title="Actions">
+        <${Table} columns=${["Action", "Time"]}>${rollout.actions.map(actionRow)}<//>
+      <//>`}
     ${isShown && html`<${Changes} rollout=${rollout} />`}
     ${rollout.coverage.length > 0 && html`
       <${Card} id="coverage" title="Keys">
