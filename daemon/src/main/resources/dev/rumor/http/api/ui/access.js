@@ -15,6 +15,7 @@ export function useAccess() {
   const mayChange = key => !access.read_only && ["set", "get"].every(action => has(action, subject => key.startsWith(subject)));
   return {
     ...access,
+    isAdmin: has("admin", () => true),
     mayBroadcast: !access.read_only && has("write", () => true),
     mayGet: key => has("get", subject => key.startsWith(subject)),
     mayGetAny: has("get", () => true),

@@ -13,6 +13,7 @@ import { Member, Members } from "./members.js";
 import { Overview } from "./overview.js";
 import { Rollout, Rollouts } from "./rollouts.js";
 import { Service, Services } from "./services.js";
+import { Tokens } from "./tokens.js";
 import { Pending, html, link } from "./widgets.js";
 
 const ACCESS_MS = 10_000;
@@ -26,6 +27,7 @@ const TABS = Object.entries({
   Services: { services: Services, service: Service },
   Members: { members: Members, member: Member },
   Broadcasts: { broadcasts: Broadcasts },
+  Access: { access: Tokens },
 });
 
 function Header({ tab, subject, access }) {

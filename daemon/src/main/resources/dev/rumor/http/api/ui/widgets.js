@@ -10,11 +10,11 @@ const PAGE_ROWS = 100;
 
 const TONES = {
   passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good", heard: "good",
-  tested: "good", applied: "good", current: "good",
+  tested: "good", applied: "good", current: "good", active: "good",
   running: "new", soaking: "new", staged: "new", joining: "new", pending: "new",
   warning: "warm", paused: "warm", silent: "warm", behind: "warm", suspected: "warm", broken: "warm", unknown: "warm",
-  untested: "warm", outdated: "warm",
-  critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad",
+  untested: "warm", outdated: "warm", orphaned: "warm",
+  critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad", revoked: "bad",
 };
 const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
 
