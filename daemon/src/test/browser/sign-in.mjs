@@ -55,5 +55,6 @@ await shows("#sign-in", "requires a token");
 await page.goto(url);
 await signIn(metricsToken);
 for (const card of ["#deployments", "#recent"]) await shows(card, "your token needs the right get");
+assert.doesNotMatch(await page.innerText("main"), /No findings\.|No deployment|No writes/);
 assert.deepEqual(errors, []);
 await browser.close();

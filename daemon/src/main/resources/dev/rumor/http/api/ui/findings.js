@@ -50,16 +50,17 @@ export function Findings({ rollouts }) {
   const services = usePoll(async () => mayDiscoverAny && callIfReady("v1/health"), [], POLL);
   const all = [...report?.findings.map(ofMember) ?? [], ...rowsOf(rollouts, "rollouts", ofRollouts), ...rowsOf(services, "services", ofServices)]
     .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+  const seesAll = mayGet("") && mayDiscoverAll;
   const isComplete = [doctor, rollouts, services].every(each => each.data !== undefined && !each.error);
   return html`
     <${Card} id="findings" title="Findings" wide
         aside=${report && html`<p>${number.format(report.answered)} of ${plural(report.members, "member")} answered</p>`}>
       <${Pending} of=${doctor} />
-      ${!all.length ? isComplete && html`<p class="good">No findings.</p>`
+      ${!all.length ? isComplete && html`<p class="good">No findings${!seesAll && " that you may see"}.</p>`
         : showsAll ? html`<${Listing} items=${all} noun="finding" columns=${COLUMNS} words=${each => [each.severity, each.kind, each.subject, each.message]} row=${row} />`
         : html`<${Table} columns=${COLUMNS}>${all.slice(0, FIRST_ROWS).map(row)}<//>`}
       ${all.length > FIRST_ROWS && html`
         <p><button class="quiet" onClick=${() => setShowsAll(!showsAll)}>${showsAll ? "Show fewer" : `Show all ${number.format(all.length)}`}</button></p>`}
-      ${!(mayGet("") && mayDiscoverAll) && html`<p class="soft small">Your token can hide rollouts and services.</p>`}
+      ${!seesAll && html`<p class="soft small">Your token can hide rollouts and services.</p>`}
     <//>`;
 }
