@@ -33,7 +33,8 @@ export function CommandButtons({ rollout, onChoose }) {
   const { mayChange, mayDeploy } = useAccess();
   const isAllowed = ({ needsSet }) => !rollout.hidden_keys && rollout.keys.every(needsSet ? mayChange : mayDeploy);
   return Object.entries(COMMANDS).map(([name, command]) => command.applies(rollout) && isAllowed(command) && html`
-    <button key=${name} class=${command.style} title=${command.effect} onClick=${() => onChoose(name)}>${name}</button>`);
+    <button key=${name} class=${command.style} title=${command.effect}
+      onClick=${() => onChoose(name)}>${name}</button>`);
 }
 
 // `onClose` gets a sentence if the state of the rollout does not show the result.

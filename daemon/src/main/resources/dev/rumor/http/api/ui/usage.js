@@ -50,8 +50,8 @@ const Output = ({ command, isShown }) => html`
       <pre class="value" tabindex="0">${withVisibleControls(command.output.replaceAll("\r\n", "\n"))}</pre>
     </details>`}
   ${command.output_hidden && html`
-    <p class="soft small">To see the output, you need the right admin, or the watcher must use <code>--share-output</code> and you
-      ${" "}need the right to get its whole prefix.</p>`}`;
+    <p class="soft small">To see the output, you need the right admin, or the watcher must use
+      ${" "}<code>--share-output</code> and you need the right to get its whole prefix.</p>`}`;
 
 // The failure of a rollout is still shown after the command has applied the stable values.
 const Failure = ({ command, isShown }) => html`
