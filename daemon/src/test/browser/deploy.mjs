@@ -68,6 +68,12 @@ async function theDashboardIsNoUser(page) {
   assert.deepEqual(hosts.map(host => host.clients), [[], []]);
 }
 
+async function anAdminSeesTheTokensOfTheAccessFile(page) {
+  await page.getByRole("link", { name: "Access" }).click();
+  await shows(page, "#tokens tr", /^ci\s*\S{12}\s*active\s*deploy web\/.*access file/);
+  await screenshot(page, "access");
+}
+
 async function aDeployerApprovesAndUndoes(page) {
   await api("PUT", "keys/web/rate?wait=all", "100");
   const plan = { changes: [{ key: "web/rate", value: "200" }], stages: "1,all", soak: "1s", approve_after: [1], message: "Raise the rate" };
@@ -89,6 +95,7 @@ async function aDeployerApprovesAndUndoes(page) {
   await screenshot(page, "undo");
   await press(page, "Undo rollout");
   await shows(page, "#outcome", "restored the earlier values");
+  await shows(page, "#actions", /Approved by ci\s*\d{4}-.*Undone by ci\s*\d{4}-/);
   assert.equal(await api("GET", "keys/web/rate?stable"), "100");
   await page.locator("#coverage a").click();
   await shows(page, "#history li", /too fast.*ci on n1/);
@@ -117,12 +124,16 @@ await open(url, { viewport, bearer: admin, refusedKey: "shop.json" }, async page
   await theOutputOfACommandStaysText(page);
   await aRefusedValueKeepsTheEdit(page);
   await theDashboardIsNoUser(page);
+  await anAdminSeesTheTokensOfTheAccessFile(page);
 });
 
 await open(`${url}#/key?name=web/rate`, { viewport, bearer: deployer }, async page => {
   await shows(page, "#usage", "--share-output");
   assert.equal(await page.locator("#usage pre").count(), 0);
   await aDeployerApprovesAndUndoes(page);
+  await page.goto(`${url}#/access`);
+  await shows(page, "#tokens", /Only an admin can see the tokens.*as ci/);
+  await shows(page, "#access-commands", "rumor access grant NAME --allow RIGHTS");
 });
 
 await open(url, { viewport, bearer: admin }, aFailedRolloutShowsItsErrorFirst);

@@ -235,12 +235,15 @@ async function aRolloutIsShownAbortedAndPromoted(page) {
   await shows(page, "button:focus", "Abort");
   await press(page, "Abort", "Abort rollout");
   await shows(page, "#rollout .badge", "aborted");
+  await shows(page, "#actions tr", "Aborted by <u>who</u> (unverified)");
   assert.equal(await stored("limits/rate"), "100");
   await rollOut(page, "300");
   await press(page, "Promote");
   await shows(page, "#command", /Promote skips the remaining stages.*Approve only continues/);
   await shows(page, "button:focus", "Cancel");
+  await page.getByLabel("Your name").fill("ada");
   await press(page, "Promote rollout");
+  await shows(page, "#actions tr", "Promoted by ada (unverified)");
   await shows(page, "#rollout .badge", "completed");
   assert.equal(await stored("limits/rate"), "300");
 }
@@ -288,6 +291,8 @@ await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, hei
   await shows(page, "#history li", "n1");
   assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Ask again"]);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
+  await page.getByRole("link", { name: "Access" }).click();
+  await shows(page, "#tokens", "runs without security");
 });
 
 await open(unreadyUrl, {}, async page => {
