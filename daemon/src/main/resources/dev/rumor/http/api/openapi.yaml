@@ -1559,6 +1559,36 @@ paths:
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+  /v1/tokens:
+    get:
+      operationId: tokens
+      tags: [cluster]
+      summary: List the grants, the revocations, and the access file of this node.
+      description: Needs security and the right `admin`. `rumor access` changes the list.
+      responses:
+        "200":
+          description: Sorted by name.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: object
+                  required: [name, id, source, rights, state]
+                  properties:
+                    name: { type: string }
+                    id: { type: string, description: '`certificate` for a name of the file without an active token.' }
+                    source: { type: string, enum: [grant, file] }
+                    rights: { type: string, description: Words as in an access file; empty after a revocation. }
+                    state: { type: string, description: 'active, expired, revoked, or orphaned: a signer is no longer an admin.' }
+                    signer: { type: string }
+                    time: { type: string, format: date-time }
+                    expires: { type: string, format: date-time }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /ui/{file}:
     get:
       operationId: pageFile
@@ -2142,7 +2172,7 @@ components:
                 type: string
                 description: >-
                   absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
-                  secret_file, file, watcher, late_write, deletions or unknown. Later releases can add kinds.
+                  secret_file, file, watcher, late_write, deletions, access or unknown. Later releases can add kinds.
               member: { $ref: "#/components/schemas/Name" }
               message: { type: string }
               remedy: { type: string }

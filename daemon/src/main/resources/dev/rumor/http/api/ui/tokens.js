@@ -1,6 +1,6 @@
 // The tokens that this node knows. The page cannot change them, because it has no private key to sign a grant.
 import { useAccess } from "./access.js";
-import { request } from "./api.js";
+import { call } from "./api.js";
 import { formatTime, plural } from "./format.js";
 import { usePoll } from "./hooks.js";
 import { Badge, Card, Facts, Foreign, Listing, Pending, html } from "./widgets.js";
@@ -9,10 +9,7 @@ import { Badge, Card, Facts, Foreign, Listing, Pending, html } from "./widgets.j
 const POLL = { every: 30_000 };
 const COLUMNS = ["Name and id", "State", "Rights", "Source"];
 
-async function readTokens() {
-  const answer = await request("v1/tokens", { headers: { accept: "application/x-ndjson" } });
-  return (await answer.text()).split("\n").filter(Boolean).map(line => JSON.parse(line));
-}
+const readTokens = () => call("v1/tokens");
 
 const sourceOf = token => token.source === "file" ? "access file" : token.source;
 
