@@ -27,10 +27,15 @@ public final class TestCommands {
         Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(1, List.of("--node", node.address().toString(), "--timeout", TestTimeout.OPTION));
-        CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
-        ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
-        int code = CommandLineSetup.configure(rumor, stdio).execute(all.toArray(String[]::new));
+        int code = execute(stdio, all.toArray(String[]::new));
         assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /// Returns the exit code.
+    public static int execute(Stdio stdio, String... arguments) {
+        CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
+        ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
+        return CommandLineSetup.configure(rumor, stdio).execute(arguments);
     }
 }

@@ -1,7 +1,7 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.AccessList;
-import dev.rumor.client.protocol.AccessList.Row;
+import dev.rumor.client.security.AccessList;
+import dev.rumor.client.security.AccessList.Row;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Rights;
@@ -137,12 +137,16 @@ public final class AccessClient {
                 tokens.stream().map(each -> revocation(each, signer)).toList();
         List<Row> signed = signedBy(tokens);
         boolean keeps = signed.isEmpty() || keepsGrants.test(AccessList.entries(signed));
-        // In this order, the grants count at each moment.
+
         Stream<AccessStatement> renewed = signed.stream()
                 .flatMap(each -> each.statement().stream())
                 .filter(each -> keeps || each.isRevocation())
                 .map(signer::signAgain);
-        return submit(Stream.concat(renewed, revocations.stream()).toList(), name);
+        // Kept grants count at each moment. A stolen token stops before it can sign more.
+        return submit(
+                (keeps ? Stream.concat(renewed, revocations.stream()) : Stream.concat(revocations.stream(), renewed))
+                        .toList(),
+                name);
     }
 
     /// A repetition sends the first revocation again, so that the list keeps its signer and its time.

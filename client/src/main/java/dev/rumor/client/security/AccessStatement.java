@@ -1,6 +1,7 @@
 package dev.rumor.client.security;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.proto.entries.v1.StatementBody;
@@ -64,6 +65,7 @@ public final class AccessStatement {
         expiresMillis = millis(grant.getExpiresMs());
         replaced = grant.getReplaced();
         Rights.parseName(body.getSignerName());
+        require(grant.getRightsBytes().size() <= MAX_RIGHTS_BYTES, "the rights of a grant have at most 1,024 bytes");
         require(!signers.isEmpty(), "a statement needs a signer");
         require(
                 !signers.contains(subject),
@@ -126,7 +128,8 @@ public final class AccessStatement {
 
     StatementBody body() {
         try {
-            return StatementBody.parser().parseFrom(encoded, 0, bodyBytes());
+            // A stolen admin token could fill a statement so that no new signature fits.
+            return DiscardUnknownFieldsParser.wrap(StatementBody.parser()).parseFrom(encoded, 0, bodyBytes());
         } catch (InvalidProtocolBufferException invalid) {
             throw new IllegalArgumentException("a statement is malformed", invalid);
         }
@@ -147,6 +150,10 @@ public final class AccessStatement {
     /// A revocation wins against each grant, and a grant against those that it replaces. Clocks decide only ties.
     public boolean supersedes(AccessStatement other) {
         return ORDER.compare(this, other) > 0;
+    }
+
+    public byte[] bytes() {
+        return encoded.clone();
     }
 
     public ByteString encoded() {

@@ -3,12 +3,14 @@ package dev.rumor.access;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.security.Handshake;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.history.ChangeLines;
 import dev.rumor.history.HistoryOptions;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
@@ -32,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The grants and revocations of a node with security. Runs on the node's event loop.
 ///
@@ -51,6 +53,7 @@ public final class ClusterAccess {
             MemberQueries queries,
             BiConsumer<List<Long>, Message> send,
             ScheduledExecutorService loop,
+            Supplier<Status> status,
             BooleanSupplier hasKeys,
             Consumer<String> forged) {}
 
@@ -92,13 +95,13 @@ public final class ClusterAccess {
     }
 
     /// Call this method after the node has started, and before it accepts connections.
-    public void start(ClusterVersion version, boolean isAlone) {
-        if (isAlone && !host.hasKeys().getAsBoolean()) {
+    public void start() {
+        if (isAlone() && !host.hasKeys().getAsBoolean()) {
             isSettled = false; // a cluster of its own has got seeds
-        } else if (!isAlone && !hadFile && version.isBefore(ClusterVersion.V0_5)) {
+        } else if (!isAlone() && !hadFile && isOldCluster()) {
             isSettled = true; // an upgraded member has missed no id
         }
-        isReady = isSettled || host.hasKeys().getAsBoolean();
+        isReady = isSettled || hadFile && host.hasKeys().getAsBoolean() || hasNothingToCopy();
         hasChanged = !hadFile;
         filesChanged();
     }
@@ -140,7 +143,7 @@ public final class ClusterAccess {
             saver.save(new StatementFile(isSettled, List.copyOf(clusterIds), all));
         }
         hasChanged = false;
-        sync.announce(isReady && security.clients().hasAdmin());
+        sync.announce(isReady, security.clients().hasAdmin());
     }
 
     // --- members
@@ -160,11 +163,28 @@ public final class ClusterAccess {
         } else if (event instanceof Event.Disconnected(long link)) {
             sync.unlinked(link);
         }
-        if (!isReady && !sync.knowsOfReadyMember() && host.hasKeys().getAsBoolean()) {
+        if (!isReady && hasNothingToCopy()) {
             isReady = true;
             hasChanged = true;
             publish();
         }
+    }
+
+    /// Whether this node has found its cluster, and knows that no member can give it statements.
+    private boolean hasNothingToCopy() {
+        return !sync.knowsOfReadyMember()
+                && host.hasKeys().getAsBoolean()
+                && (sync.hasHeardAll() || isAlone() || isOldCluster());
+    }
+
+    private boolean isAlone() {
+        return host.status().get().members().stream()
+                .allMatch(each ->
+                        each.member().name().equals(host.queries().self().name()));
+    }
+
+    private boolean isOldCluster() {
+        return host.status().get().clusterVersion().isBefore(ClusterVersion.V0_5);
     }
 
     private final class ForSync implements StatementSync.Owner {
@@ -181,7 +201,7 @@ public final class ClusterAccess {
 
         @Override
         public void received(List<AccessStatement> page, String member) {
-            add(page.stream().filter(statements::isNews).toList(), each -> !isSettled || isOfCluster(each), member);
+            add(page.stream().filter(statements::isNews).toList(), !isSettled, member);
         }
 
         @Override
@@ -201,16 +221,11 @@ public final class ClusterAccess {
         isReady = true;
     }
 
-    private boolean isOfCluster(AccessStatement statement) {
-        return statement.isForAny(clusterIds);
-    }
-
     /// Returns the first refusal. A forgery ends the list, so that it costs only one verification.
-    private Optional<Receipt> add(
-            List<AccessStatement> offered, Predicate<AccessStatement> isOfCluster, String sender) {
+    private Optional<Receipt> add(List<AccessStatement> offered, boolean isFirstCopy, String sender) {
         Optional<Receipt> first = Optional.empty();
         for (AccessStatement each : offered) {
-            Optional<Receipt> refusal = statements.refusal(each, isOfCluster);
+            Optional<Receipt> refusal = statements.refusal(each, clusterIds, isFirstCopy);
             first = first.or(() -> refusal);
             if (refusal.isEmpty()) {
                 put(each);
@@ -247,7 +262,7 @@ public final class ClusterAccess {
                     && submission.statements().stream().allMatch(AccessStatement::isFirstGrant);
             return CompletableFuture.completedFuture(isNewGrant ? Receipt.NO_FILE : Receipt.SAVED);
         }
-        Optional<Receipt> refusal = add(submission.statements(), this::isOfCluster, "a member");
+        Optional<Receipt> refusal = add(submission.statements(), false, "a member");
         if (hasChanged) {
             publish();
         }
@@ -271,7 +286,7 @@ public final class ClusterAccess {
     public void submit(Submission submission, Consumer<AccessResult> done) {
         List<AccessStatement> offered = submission.statements();
         for (AccessStatement each : offered) {
-            statements.refusal(each, this::isOfCluster).ifPresent(refusal -> {
+            statements.refusal(each, clusterIds, false).ifPresent(refusal -> {
                 throw new NodeException(
                         refusal == Receipt.FULL ? ErrorCode.QUOTA : ErrorCode.INVALID,
                         "cannot change the access of '" + each.name() + "': this node " + refusal.reason);
@@ -289,6 +304,19 @@ public final class ClusterAccess {
         offered.forEach(this::put);
         // This node applies them in its own answer. So the members get the question first, and need not pull.
         host.queries().ask(new ReceiptQuestion(submission, host.queries(), done));
+    }
+
+    /// @throws NodeException if the node knows that it lacks statements
+    public List<AccessStatement> forBackup() {
+        if (security.awaitsGrants()) {
+            throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
+        } else if (!security.clients().hasAdmin() && sync.differsFromReadyMember()) {
+            throw new NodeException(
+                    ErrorCode.NOT_READY,
+                    "the backup would lack the grants and revocations, because this node has no admin in an access"
+                            + " file; use another node");
+        }
+        return statements.all();
     }
 
     public KnownClients clients() {

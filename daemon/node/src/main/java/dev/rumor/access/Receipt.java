@@ -11,6 +11,7 @@ enum Receipt {
     FORGED("has found an invalid signature", true),
     FULL("has no room for more statements", true),
     SUPERSEDED("has a later statement for this token; see 'rumor access list'", true),
+    OTHER_NAME("has another name for this token; revoke its id there, with --node", true),
     OTHER_TOKEN("accepts another token with this name; repeat the command there, with --node", true);
 
     /// Follows the name of the member.

@@ -90,8 +90,8 @@ public record StatementFile(boolean isSettled, List<String> clusterIds, List<Acc
         }
         out.writeInt(statements.size());
         for (AccessStatement each : statements) {
-            out.writeShort(each.encoded().size());
-            each.encoded().writeTo(out);
+            out.writeShort(each.bytes().length);
+            out.write(each.bytes());
         }
         out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         Disk.of(directory).replace(NAME, bytes.toByteArray());

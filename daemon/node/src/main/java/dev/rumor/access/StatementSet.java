@@ -21,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,21 +83,34 @@ public final class StatementSet {
     ///
     /// A signer must be an admin at this moment. The time in a statement proves nothing, because a former admin
     /// could choose it.
-    Optional<Receipt> refusal(AccessStatement statement, Predicate<AccessStatement> isOfCluster) {
+    ///
+    /// @param isFirstCopy whether the node is new, and so knows neither former ids nor former names
+    Optional<Receipt> refusal(AccessStatement statement, Collection<String> clusterIds, boolean isFirstCopy) {
         AccessStatement held = get(statement.subject());
         if (!isByAdmins(statement)) {
             return Optional.of(Receipt.NO_ADMIN);
         } else if (!isNews(statement)) {
             boolean holds = held == null || held.hasEffectOf(statement) && isByAdmins(held);
             return holds ? Optional.empty() : Optional.of(Receipt.SUPERSEDED);
-        } else if (!isOfCluster.test(statement)) {
+        } else if (!isFirstCopy && !statement.isForAny(clusterIds)) {
             return Optional.of(Receipt.OTHER_CLUSTER);
+        } else if (!isFirstCopy && hasOtherName(statement, held)) {
+            return Optional.of(Receipt.OTHER_NAME);
         } else if (!hasRoom(statement, MAX_USAGE_OF_PEERS)) {
             return Optional.of(Receipt.FULL);
         }
         return statement.isSigned((proof, hash) -> NodeKey.verify(proof.key(), hash, proof.signature()))
                 ? Optional.empty()
                 : Optional.of(Receipt.FORGED);
+    }
+
+    /// An admin chooses a name, and learns its key from one node. A compromised node could name the key of any client.
+    private boolean hasOtherName(AccessStatement statement, @Nullable AccessStatement held) {
+        List<String> names = Stream.concat(
+                        Stream.ofNullable(held).map(AccessStatement::name),
+                        file.apply(statement.subject()).map(Rights::name).stream())
+                .toList();
+        return (held == null || !held.isRevocation()) && !names.isEmpty() && !names.contains(statement.name());
     }
 
     /// A statement about a token that the node knows always has room, so no limit prevents its revocation.
@@ -123,7 +135,7 @@ public final class StatementSet {
         remove(statement.subject());
         buckets.get(bucketOf(statement.subject())).put(statement.subject(), statement);
         count++;
-        bytes += statement.encoded().size();
+        bytes += statement.bytes().length;
         newestMillis = Math.max(newestMillis, statement.time().toEpochMilli());
     }
 
@@ -132,7 +144,7 @@ public final class StatementSet {
         hashes[bucketOf(subject)] = 0;
         if (old != null) {
             count--;
-            bytes -= old.encoded().size();
+            bytes -= old.bytes().length;
         }
     }
 
@@ -182,7 +194,7 @@ public final class StatementSet {
 
     private static byte[] digest(Stream<AccessStatement> statements) {
         MessageDigest digest = Sha256.newDigest();
-        statements.forEach(each -> digest.update(each.encoded().toByteArray()));
+        statements.forEach(each -> digest.update(each.bytes()));
         return digest.digest();
     }
 }

@@ -3,6 +3,7 @@ package dev.rumor.access;
 import static dev.rumor.wire.questions.AccessCodec.BUCKETS;
 
 import dev.rumor.client.security.AccessStatement;
+import dev.rumor.wire.questions.AccessCodec;
 import dev.rumor.wire.questions.AccessCodec.Announcement;
 import dev.rumor.wire.questions.AccessCodec.Page;
 import dev.rumor.wire.questions.AccessCodec.Pull;
@@ -43,8 +44,8 @@ final class StatementSync {
 
         final long link;
         final String name;
-        /// Empty until the member is ready.
-        String hash = "";
+        Announcement last = Announcement.NONE;
+        boolean hasAnnounced;
         /// The first bucket of the unanswered pull, or -1.
         int position = -1;
 
@@ -60,8 +61,10 @@ final class StatementSync {
     /// The members with an announcement for which no pull has started, in the order of their turns.
     private final Set<Peer> due = new LinkedHashSet<>();
 
-    private Announcement own = new Announcement("", false, false);
-    private boolean knowsOfReadyMember;
+    private Announcement own = Announcement.NONE;
+    private boolean isReady;
+    private boolean hasAdmin;
+    private int distance = AccessCodec.NO_DISTANCE;
     private @Nullable Peer current;
     private long turn;
 
@@ -70,9 +73,21 @@ final class StatementSync {
         this.owner = owner;
     }
 
-    /// If so, the cluster is not new, and can have statements.
+    /// Whether the statements of a ready member can reach this node. If that member stops, the distances of the waiting
+    /// members grow to the limit, so they do not wait for each other.
     boolean knowsOfReadyMember() {
-        return knowsOfReadyMember;
+        return distance < AccessCodec.NO_DISTANCE;
+    }
+
+    /// Whether there are links, and each has brought an announcement.
+    boolean hasHeardAll() {
+        return !peers.isEmpty() && peers.values().stream().allMatch(each -> each.hasAnnounced);
+    }
+
+    boolean differsFromReadyMember() {
+        String hash = statements.hash();
+        return peers.values().stream()
+                .anyMatch(each -> each.last.isReady() && !each.last.hash().equals(hash));
     }
 
     void linked(long link, String member) {
@@ -86,12 +101,20 @@ final class StatementSync {
         if (peer != null) {
             due.remove(peer);
             endTurn(peer);
+            updateDistance();
         }
     }
 
     /// Call this method after each change of the statements.
-    void announce(boolean isReady) {
-        Announcement next = new Announcement(isReady ? statements.hash() : "", isReady, !isReady && knowsOfReadyMember);
+    ///
+    /// @param canVerify whether the node has an admin. Without one, it cannot pass statements on
+    void announce(boolean hasStatements, boolean canVerify) {
+        isReady = hasStatements;
+        hasAdmin = canVerify;
+        Announcement next = Announcement.NONE;
+        if (hasAdmin) {
+            next = isReady ? new Announcement(statements.hash(), 0) : new Announcement("", distance);
+        }
         if (!next.equals(own)) {
             own = next;
             owner.send(List.copyOf(peers.keySet()), own);
@@ -100,7 +123,7 @@ final class StatementSync {
 
     /// The node may now accept statements that it has refused.
     void compareAgain() {
-        peers.values().stream().filter(each -> !each.hash.isEmpty()).forEach(due::add);
+        peers.values().stream().filter(each -> each.last.isReady()).forEach(due::add);
         startTurn();
     }
 
@@ -116,14 +139,23 @@ final class StatementSync {
     }
 
     private void note(Peer peer, Announcement announcement) {
-        knowsOfReadyMember |= announcement.isReady() || announcement.isWaiting();
+        peer.last = announcement;
+        peer.hasAnnounced = true;
         if (announcement.isReady()) {
-            peer.hash = announcement.hash();
             due.add(peer);
             startTurn();
+        } else {
+            due.remove(peer);
         }
-        if (!own.isReady()) {
-            announce(false);
+        updateDistance();
+    }
+
+    private void updateDistance() {
+        if (!isReady) {
+            distance = peers.values().stream()
+                    .mapToInt(each -> each.last.distance() + 1)
+                    .reduce(AccessCodec.NO_DISTANCE, Math::min);
+            announce(false, hasAdmin);
         }
     }
 
@@ -131,7 +163,7 @@ final class StatementSync {
         String hash = current == null && !due.isEmpty() ? statements.hash() : "";
         for (Peer peer : List.copyOf(due)) {
             if (current == null && peer.position < 0 && due.remove(peer)) {
-                if (peer.hash.equals(hash)) {
+                if (peer.last.hash().equals(hash)) {
                     owner.caughtUp();
                 } else {
                     current = peer;

@@ -140,7 +140,7 @@ final class BackupFormat {
     // --- STATEMENT
 
     static Encoder encode(AccessStatement statement) {
-        return new Encoder().bytes(statement.encoded().toByteArray());
+        return new Encoder().bytes(statement.bytes());
     }
 
     static AccessStatement decodeStatement(byte[] content) throws InvalidStateException {

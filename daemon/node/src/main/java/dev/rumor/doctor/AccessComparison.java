@@ -95,8 +95,7 @@ final class AccessComparison {
             if (!without.isEmpty()) {
                 findings.add(warning(
                         (with.size() <= without.size() ? with : without).getFirst(),
-                        "the client " + writer + " can change keys on " + names(with) + ", but not on "
-                                + names(without),
+                        "the client " + writer + " on " + names(with) + ", but not on " + names(without),
                         "run 'rumor access revoke' with " + with.getFirst()
                                 + " as --node, correct the access files, or end its line with '# only here'"));
             }

@@ -5,7 +5,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;

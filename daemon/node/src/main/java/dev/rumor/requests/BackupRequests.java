@@ -1,15 +1,12 @@
 package dev.rumor.requests;
 
+import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.backup.BackupSource;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.protocol.BackupPart;
-import dev.rumor.client.security.AccessStatement;
-import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
-import dev.rumor.security.NodeSecurity;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,20 +37,13 @@ final class BackupRequests implements BackupStream {
     }
 
     private void open(Answer<BackupPart> answer) {
+        var statements = parts.node().access().map(ClusterAccess::forBackup).orElse(List.of());
         BackupSource opened =
-                new BackupSource(parts.keys(), statements(), parts.node().view().name(), this::runOnLoop);
+                new BackupSource(parts.keys(), statements, parts.node().view().name(), this::runOnLoop);
         if (!source.complete(opened)) {
             opened.close();
         }
         produce(answer);
-    }
-
-    private Collection<AccessStatement> statements() {
-        NodeSecurity security = parts.security();
-        if (security != null && security.awaitsGrants()) {
-            throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
-        }
-        return security == null ? List.of() : security.clients().statements();
     }
 
     private void runOnLoop(Runnable task) {

@@ -1,8 +1,10 @@
 package dev.rumor.security;
 
 import dev.rumor.client.AccessEntry;
-import dev.rumor.client.protocol.AccessList.Row;
+import dev.rumor.client.security.AccessList;
+import dev.rumor.client.security.AccessList.Row;
 import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -151,23 +154,42 @@ public final class KnownClients {
         Set<String> withoutToken = new HashSet<>(acceptsCertificates ? file.names() : Set.of());
         file.namesByKey().forEach((key, name) -> {
             if (!isRevoked(key)) {
-                rows.add(Row.ofFile(key, name, AccessStatement.idOf(key), file.text(name)));
+                rows.add(Row.ofFile(key, name, file.text(name)));
                 withoutToken.remove(name);
             }
         });
-        withoutToken.forEach(name -> rows.add(Row.ofFile("~" + name, name, AccessEntry.CERTIFICATE, file.text(name))));
+        withoutToken.forEach(name -> rows.add(Row.ofFile(AccessList.CERTIFICATES + name, name, file.text(name))));
         return rows;
     }
 
-    /// The clients of the file that can change keys, as `NAME (ID)`, and whether each is meant for only some hosts.
+    /// The clients of the file that can change keys, with these rights, and whether each is meant for only some
+    /// hosts.
     public SortedMap<String, Boolean> writers() {
         SortedMap<String, Boolean> writers = new TreeMap<>();
         for (Row row : fileRows()) {
             String name = row.entry().name();
-            if (file.ofName(name).orElseThrow().rules().stream().anyMatch(rule -> WRITING.contains(rule.action()))) {
-                writers.put(name + " (" + row.entry().id() + ")", file.isLocal(name) || file.isLocal(row.subject()));
+            String rights = file.ofName(name).orElseThrow().rules().stream()
+                    .filter(rule -> WRITING.contains(rule.action()))
+                    .map(rule ->
+                            rule.action() == Rights.Action.ADMIN ? "admin" : rule.action() + " " + rule.text() + "*")
+                    .sorted()
+                    .distinct()
+                    .collect(Collectors.joining(" "));
+            if (!rights.isEmpty()) {
+                writers.put(
+                        name + " (" + row.entry().id() + ") has " + brief(rights),
+                        file.isLocal(name) || file.isLocal(row.subject()));
             }
         }
         return writers;
+    }
+
+    /// A finding has a limited size, and only printable characters.
+    private static String brief(String rights) {
+        return rights.matches("[ -~]{1,100}")
+                ? "'" + rights + "'"
+                : "rights with the hash "
+                        + Encoding.text(Encoding.hash("rights", Encoding.utf8(rights)))
+                                .substring(0, 12);
     }
 }

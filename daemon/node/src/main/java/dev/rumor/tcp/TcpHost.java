@@ -313,6 +313,7 @@ public final class TcpHost implements NodeLoop {
                 queries,
                 peerConnections::send,
                 loop,
+                node::status,
                 keys::isSynchronised,
                 text -> drops.add(DropReason.INVALID_PEER_MESSAGE, text));
         return new ClusterAccess(parts, options.security(), options.keys().history());
@@ -404,9 +405,7 @@ public final class TcpHost implements NodeLoop {
         }
         identity.loaded().ifPresent(this::handle);
         node.knownMembers().ifPresent(lineage::start);
-        access().ifPresent(each -> each.start(
-                node.status().clusterVersion(),
-                node.knownMembers().orElseThrow().isAlone()));
+        access().ifPresent(ClusterAccess::start);
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {

@@ -220,7 +220,7 @@ class BackupFileTest {
 
     @Test
     void requiredContentOfALaterReleaseIsRefused() throws IOException {
-        assertRefused(sample(file -> file.block(9, new Encoder())).data(), "needs a newer release.*kind 9");
+        assertRefused(sample(file -> file.block(11, new Encoder())).data(), "needs a newer release.*kind 11");
         byte[] newer = sample();
         newer[BackupFormat.MAGIC.length] = 2;
         assertRefused(withNewChecksum(newer), "needs a newer release.*format 2");

@@ -64,7 +64,11 @@ final class HealthEndpoint {
         if (!session.isReady()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node does not have the keys of its cluster yet");
         }
-        if (sessions.node().authenticator().filter(Authenticator::awaitsGrants).isPresent()) {
+        if (!isAlone
+                && sessions.node()
+                        .authenticator()
+                        .filter(Authenticator::awaitsGrants)
+                        .isPresent()) {
             throw new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY);
         }
         // A node with a disk fault cannot store what it has missed, and all disks of a fleet can fill up at once.

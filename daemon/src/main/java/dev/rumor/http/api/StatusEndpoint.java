@@ -4,7 +4,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessList;
 import dev.rumor.client.text.AccessJson;
 import dev.rumor.client.text.DiagnosisJson;
 import dev.rumor.client.text.DoctorJson;

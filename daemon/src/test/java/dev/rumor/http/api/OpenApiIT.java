@@ -260,6 +260,7 @@ class OpenApiIT {
         get(node, "/v1/members/{name}", "/v1/members/n1", 200);
         get(node, "/v1/members/{name}", "/v1/members/n9", 404);
         get(node, "/v1/access", "/v1/access", 200);
+        get(node, "/v1/tokens", "/v1/tokens", 400);
         for (String file : List.of("app.js", "base.css", "preact.js", "preact-hooks.js", "htm.js", "diff.js")) {
             get(node, "/ui/{file}", "/ui/" + file, 200);
         }

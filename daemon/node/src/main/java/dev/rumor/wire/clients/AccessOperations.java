@@ -1,7 +1,7 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.client.AccessResult;
-import dev.rumor.client.protocol.AccessList;
+import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Rights;
 import dev.rumor.proto.client.v2.AccessRequest;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 public final class AccessCodec {
 
     public static final int BUCKETS = 256;
+    public static final int NO_DISTANCE = 8;
     /// A page has whole buckets, so this is far more than the statements of one.
     private static final int MAX_PER_PAGE = 4_096;
 
@@ -28,7 +29,14 @@ public final class AccessCodec {
 
     public sealed interface Step {}
 
-    public record Announcement(String hash, boolean isReady, boolean isWaiting) implements Step {}
+    public record Announcement(String hash, int distance) implements Step {
+
+        public static final Announcement NONE = new Announcement("", NO_DISTANCE);
+
+        public boolean isReady() {
+            return distance == 0;
+        }
+    }
 
     public record Pull(int fromBucket, List<Long> hashes) implements Step {}
 
@@ -43,10 +51,7 @@ public final class AccessCodec {
         AccessSync.Builder message = AccessSync.newBuilder();
         switch (step) {
             case Announcement it ->
-                message.getAnnouncementBuilder()
-                        .setHash(it.hash())
-                        .setReady(it.isReady())
-                        .setWaiting(it.isWaiting());
+                message.getAnnouncementBuilder().setHash(it.hash()).setDistance(it.distance());
             case Pull it ->
                 message.getPullBuilder().setFromBucket(it.fromBucket()).addAllHashes(it.hashes());
             case Page it ->
@@ -84,7 +89,8 @@ public final class AccessCodec {
                 case ANNOUNCEMENT -> {
                     AccessSync.Announcement it = message.getAnnouncement();
                     FieldChecks.checkRange("the length of a hash", it.getHash().length(), 0, 64);
-                    yield Optional.of(new Announcement(it.getHash(), it.getReady(), it.getWaiting()));
+                    FieldChecks.checkRange("a distance", it.getDistance(), 0, NO_DISTANCE);
+                    yield Optional.of(new Announcement(it.getHash(), it.getDistance()));
                 }
                 case PULL -> {
                     AccessSync.Pull it = message.getPull();

@@ -27,7 +27,7 @@ public final class DoctorCodec {
     public static final int MAX_OVERDUE = 64;
 
     private static final int MAX_FINDINGS = 32;
-    private static final int MAX_WRITERS = 2_000;
+    private static final int MAX_WRITERS = 1_000;
     private static final int MAX_CHARACTERS = 512;
 
     private static final FieldLimits LIMITS = new FieldLimits(DoctorAnswer.getDescriptor())

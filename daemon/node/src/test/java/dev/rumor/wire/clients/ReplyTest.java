@@ -3,6 +3,7 @@ package dev.rumor.wire.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Session;
+import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
@@ -126,6 +127,7 @@ class ReplyTest {
                 result(5, ClusterOperations.STATUS, overview(status, member)),
                 result(7, ClusterOperations.LEAVE, "web-1"),
                 result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),
+                result(90, AccessOperations.SUBMIT, new AccessResult(2, Map.of("db", "is absent"), true)),
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 result(17, ClusterOperations.DIAGNOSIS, diagnosis(member)),

@@ -1,7 +1,6 @@
-package dev.rumor.client.protocol;
+package dev.rumor.client.security;
 
 import dev.rumor.client.AccessEntry;
-import dev.rumor.client.security.AccessStatement;
 import dev.rumor.proto.client.v2.AccessReply;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 
 @NullMarked
 public record AccessList(String cluster, List<String> clusterIds, String client, List<Row> rows) {
+
+    /// No key starts with this character.
+    public static final String CERTIFICATES = "~";
 
     private static final int PAGE_BYTES = 512 << 10;
 
@@ -37,7 +39,9 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
             return new Row(statement.subject(), entry, Optional.of(statement), isOutdated);
         }
 
-        public static Row ofFile(String subject, String name, String id, String rights) {
+        /// @param subject the key of a token, or [#CERTIFICATES] and the name
+        public static Row ofFile(String subject, String name, String rights) {
+            String id = subject.startsWith(CERTIFICATES) ? AccessEntry.CERTIFICATE : AccessStatement.idOf(subject);
             AccessEntry entry = new AccessEntry(
                     name,
                     id,
@@ -99,7 +103,7 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
                                 .setState(entry.state())
                                 .setSigner(entry.signer().orElse(""))
                                 .setOutdated(row.isOutdated()),
-                        () -> encoded.setName(entry.name()).setId(entry.id()).setRights(entry.rights()));
+                        () -> encoded.setName(entry.name()).setRights(entry.rights()));
         return encoded.build();
     }
 
@@ -116,7 +120,7 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
 
     private static Row decode(AccessReply.Row row) {
         return row.getStatement().isEmpty()
-                ? Row.ofFile(row.getSubject(), row.getName(), row.getId(), row.getRights())
+                ? Row.ofFile(row.getSubject(), row.getName(), row.getRights())
                 : Row.of(
                         new AccessStatement(row.getStatement().toByteArray()),
                         row.getState(),
