@@ -61,6 +61,7 @@ class DirectoryIdentityTest extends SecuredNodes {
 
         try (StoppedNode stopped = StoppedNode.open(file("clone"))) {
             assertThat(stopped.createIdentity("n3").resolve("identity.key")).exists();
+            assertThat(file("clone").resolve("access-statements")).doesNotExist();
         }
         Rumor n3 = start("n3", "clone", joining);
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> n3.get("key").isPresent());
