@@ -2,6 +2,8 @@ package dev.rumor.client;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
 /// A token or a certificate in the list of [AccessClient].
 ///
 /// @param id [#CERTIFICATE] for a name of the access file that has no active token
@@ -10,8 +12,6 @@ import java.util.Optional;
 /// @param state [#ACTIVE], [#EXPIRED], [#REVOKED], [#ORPHANED], or a state of a later release
 /// @param signer the admin who has signed the grant or the revocation
 /// @param time the time of this signature
-import org.jspecify.annotations.NullMarked;
-
 @NullMarked
 public record AccessEntry(
         String name,

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
 /// The clients of a node, with everything that an admin needs to sign statements about them.
 ///
 /// @param client the name of the asking client
 /// @param rows sorted by subject
-import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
-
 @NullMarked
 public record AccessList(String cluster, List<String> clusterIds, String client, List<Row> rows) {
 

@@ -6,8 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.proto.entries.v1.StatementBody;
 import java.security.cert.X509Certificate;
-/// A grant or a revocation with the signature of an admin, see access.proto. A member keeps one statement for each
-/// subject: the one that [supersedes][#supersedes] all others.
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -20,6 +18,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
+/// A grant or a revocation with the signature of an admin, see access.proto. A member keeps one statement for each
+/// subject: the one that [supersedes][#supersedes] all others.
 @NullMarked
 public final class AccessStatement {
 

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-/// Creates the statements of one admin for one cluster. Invalid content causes an [IllegalArgumentException].
 import org.jspecify.annotations.NullMarked;
 
+/// Creates the statements of one admin for one cluster. Invalid content causes an [IllegalArgumentException].
 @NullMarked
 public final class StatementSigner {
 

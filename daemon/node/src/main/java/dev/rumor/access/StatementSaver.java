@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-/// Writes the newest [StatementFile] in the background. A disk that hangs blocks one thread, and no decision.
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+/// Writes the newest [StatementFile] in the background. A disk that hangs blocks one thread, and no decision.
 final class StatementSaver {
 
     private static final Duration LAST_WAIT = Duration.ofSeconds(5);
