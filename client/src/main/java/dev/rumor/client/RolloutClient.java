@@ -35,7 +35,7 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
 
     RolloutReport start(RolloutPlan plan, List<String> services) {
         DeployPlan given = DeployPlan.of(Arguments.required(plan, "plan")).services(services);
-        return report(RolloutCall.of(Action.START, given), List.of());
+        return report(RolloutCall.of(Action.START, given));
     }
 
     DeployReport deploy(DeployPlan plan, List<String> uncheckedSyntax, boolean isDryRun) {
@@ -64,25 +64,28 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
 
     RolloutReport resume(String id, int tolerated) {
         return report(
-                new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""),
-                List.of());
+                new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""));
     }
 
     RolloutReport undo(String id, String message) {
         Arguments.required(message, "message");
         return report(
-                new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message), List.of());
+                new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message));
     }
 
     RolloutReport call(Action action, String id) {
-        return report(RolloutCall.of(action, id), List.of());
+        return report(RolloutCall.of(action, id));
     }
 
-    List<RolloutReport> list() {
-        List<RolloutReport> all = new ArrayList<>();
+    RolloutDetails details(String id) {
+        return details(RolloutCall.of(Action.STATUS, id), List.of());
+    }
+
+    List<RolloutDetails> list() {
+        List<RolloutDetails> all = new ArrayList<>();
         for (String id : send(RolloutCall.of(Action.LIST, ""), RolloutReply::getIdsList)) {
             try {
-                all.add(call(Action.STATUS, id));
+                all.add(details(id));
             } catch (RumorException e) {
                 // The cluster can remove an old rollout between the two requests.
                 if (e.code() != ErrorCode.NOT_KNOWN) {
@@ -96,7 +99,7 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
     RolloutStatus awaitStatus(String id, Consumer<? super RolloutStatus> progress) {
         Arguments.required(progress, "progress");
         AtomicReference<RolloutStatus> last = new AtomicReference<>();
-        Consumer<RolloutReport> ifChanged = report -> {
+        Consumer<RolloutDetails> ifChanged = report -> {
             if (!report.status().equals(last.getAndSet(report.status()))) {
                 progress.accept(report.status());
             }
@@ -104,9 +107,9 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         return await(id, ifChanged).status();
     }
 
-    RolloutReport await(String id, Consumer<? super RolloutReport> progress) {
+    RolloutDetails await(String id, Consumer<? super RolloutDetails> progress) {
         Arguments.required(progress, "progress");
-        RolloutReport last = call(Action.STATUS, id);
+        RolloutDetails last = details(id);
         progress.accept(last);
         while (!last.status().state().hasEnded()) {
             try {
@@ -115,10 +118,8 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
                 Thread.currentThread().interrupt();
                 throw RumorException.failed("interrupted while waiting for the rollout " + id);
             }
-            RolloutReport next =
-                    report(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
-            if (next.hasChangedSince(last)
-                    || next.remaining().toSeconds() != last.remaining().toSeconds()) {
+            RolloutDetails next = details(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
+            if (next.hasChangedSince(last) || next.report().remaining().toSeconds() != last.report().remaining().toSeconds()) {
                 progress.accept(next);
             }
             last = next;
@@ -126,9 +127,13 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         return last;
     }
 
-    private RolloutReport report(RolloutCall call, List<KeyChange> knownChanges) {
+    private RolloutReport report(RolloutCall call) {
+        return details(call, List.of()).report();
+    }
+
+    private RolloutDetails details(RolloutCall call, List<KeyChange> knownChanges) {
         Arguments.required(call.rollout(), "id");
-        return send(call, reply -> DeployMapper.report(reply.getStatus(), knownChanges));
+        return send(call, reply -> DeployMapper.details(reply.getStatus(), knownChanges));
     }
 
     private <T> T send(RolloutCall call, Function<RolloutReply, T> decode) {

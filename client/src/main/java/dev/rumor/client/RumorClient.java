@@ -761,6 +761,16 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#rollouts], with the tests of the keys and the next steps.
     public List<RolloutReport> rolloutReports() {
+        return rolloutDetails().stream().map(RolloutDetails::report).toList();
+    }
+
+    /// Like [#rolloutReport], with the actions of clients.
+    public RolloutDetails rolloutDetails(String id) {
+        return rolloutClient().details(id);
+    }
+
+    /// Like [#rolloutReports], with the actions of clients.
+    public List<RolloutDetails> rolloutDetails() {
         return rolloutClient().list();
     }
 
@@ -807,6 +817,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Like [#awaitRollout(String, Consumer)], and also reports each second of the remaining time. Check the result
     /// with [RolloutReport#hasSucceeded].
     public RolloutReport awaitRolloutReport(String id, Consumer<? super RolloutReport> progress) {
+        Arguments.required(progress, "progress");
+        return awaitRolloutDetails(id, details -> progress.accept(details.report())).report();
+    }
+
+    /// Like [#awaitRolloutReport], with the actions of clients.
+    public RolloutDetails awaitRolloutDetails(String id, Consumer<? super RolloutDetails> progress) {
         return rolloutClient().await(id, progress);
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.daemon;
 
+import dev.rumor.api.Principal;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.api.Services;
 import dev.rumor.client.Address;
 import dev.rumor.consul.ConsulSettings;
@@ -101,8 +103,9 @@ final class FrontEnds implements AutoCloseable {
     }
 
     private AgentHost agentHost(Rumor rumor) {
-        Runnable stop = () -> {
-            log.info("stopping, as requested through the Consul API");
+        Consumer<Principal> stop = client -> {
+String name = config.isSecured() ? "'" + TerminalText.escape(client.rights().name()) + "' at " : "";
+log.info("stopping, as requested through the Consul API by client {}{}", name, client.address());
             rumor.host().setHostStopping();
             Thread.startVirtualThread(rumor::close);
         };

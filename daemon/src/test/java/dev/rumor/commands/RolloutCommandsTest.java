@@ -1,5 +1,8 @@
 package dev.rumor.commands;
 
+import dev.rumor.client.KeyChange;
+import java.util.List;
+import dev.rumor.client.RolloutPlan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -231,5 +234,18 @@ class RolloutCommandsTest {
             """)
     void theCommandExplainsItsInput(int code, String arguments, String text) {
         assertThat(run(code, "rollout " + arguments)).contains(text);
+    }
+
+    @Test
+    void theCommandsShowWhoHasControlledARollout() {
+        String id = client.startRollout(RolloutPlan.of(List.of(KeyChange.set("audited", new byte[1]))).soak(Duration.ofHours(1))).id();
+        assertThat(run(0, "rollout promote --json " + id)).contains("\"actions\":[{\"action\":\"promote\"");
+        run(0, "rollout undo " + id);
+
+        assertThat(run(0, "rollout status " + id)).containsPattern("\npromoted +20.*\nundone +20");
+        for (String command : List.of("list", "status " + id, "status --follow " + id)) {
+            assertThat(run(0, "rollout " + command + " --json")).contains("{\"action\":\"undo\"");
+        }
+        assertThat(client.rolloutDetails(id).actions()).isEqualTo(node.rolloutDetails(id).actions());
     }
 }

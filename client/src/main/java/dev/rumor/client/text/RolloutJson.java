@@ -1,5 +1,8 @@
 package dev.rumor.client.text;
 
+import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.Author;
+import dev.rumor.client.RolloutAction;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
@@ -57,7 +60,8 @@ public final class RolloutJson {
     }
 
     /// Contains neither values nor hosts.
-    public static JsonObject summary(RolloutReport report) {
+    public static JsonObject summary(RolloutDetails details) {
+        RolloutReport report = details.report();
         List<JsonObject> coverage = new TreeMap<>(report.coverage())
                 .entrySet().stream()
                         .map(each -> new JsonObject()
@@ -72,7 +76,7 @@ public final class RolloutJson {
                 .put("waiting_for", report.waitingFor())
                 .put("awaits_approval", report.awaitsApproval())
                 .put("remaining_ms", report.remaining().toMillis())
-                .put("deployment", report.deployment().isPresent());
+                .put("actions", details.actions().stream().map(RolloutJson::action).toList()).put("deployment", report.deployment().isPresent());
         report.deployment()
                 .ifPresent(deployment -> json.put("deadline", Timestamps.format(deployment.deadline()))
                         .put("allow_untested", deployment.allowsUntested())
@@ -80,17 +84,19 @@ public final class RolloutJson {
         return json;
     }
 
-    public static JsonObject status(RolloutReport report) {
+    public static JsonObject status(RolloutDetails details) {
+        RolloutReport report = details.report();
         List<JsonObject> hosts = report.status().hosts().stream()
                 .map(each -> host(each).put("role", report.roleOf(each).label()))
                 .toList();
-        return summary(report).put("hosts", hosts);
+        return summary(details).put("hosts", hosts);
     }
 
-    public static JsonObject withValues(RolloutReport report) {
+    public static JsonObject withValues(RolloutDetails details) {
+        RolloutReport report = details.report();
         List<JsonObject> changes =
                 report.status().changes().stream().map(RolloutJson::change).toList();
-        return status(report).put("changes", changes);
+        return status(details).put("changes", changes);
     }
 
     /// Has no `rollout` if no value differs.
@@ -104,7 +110,7 @@ public final class RolloutJson {
                         "previous",
                         result.previous().stream().map(JsonFormat::value).toList());
         json.put("warnings", deployed.warnings());
-        result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
+        result.rollout().ifPresent(report -> json.put("rollout", withValues(RolloutDetails.of(report))));
         return json;
     }
 
@@ -112,6 +118,13 @@ public final class RolloutJson {
     public static JsonObject value(KeyValue value, KeyAttributes attributes) {
         JsonObject json = JsonFormat.value(value);
         return attributes.isStaged() ? json.put("staged", true).put("rollout", attributes.rollout()) : json;
+    }
+
+    private static JsonObject action(RolloutAction action) {
+        JsonObject json = new JsonObject().put("action", action.kind().label());
+        action.author().ifPresent(author -> json.put("author", author.name()));
+        return json.put("verified", action.author().filter(Author::isVerified).isPresent())
+                .put("time", Timestamps.format(action.time()));
     }
 
     private static JsonObject stage(RolloutStage stage, List<RolloutStatus.Host> hosts) {

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
@@ -42,29 +43,29 @@ public interface Rollouts {
     }
 
     /// Continues a deployment that waits for an approval.
-    CompletableFuture<RolloutReport> approve(String id, String user);
+    CompletableFuture<RolloutDetails> approve(String id, String user);
 
     /// Writes the values that a completed rollout has replaced, unless one of its keys has changed since.
-    CompletableFuture<RolloutReport> undo(String id, WriteNote note);
+    CompletableFuture<RolloutDetails> undo(String id, WriteNote note);
 
-    CompletableFuture<RolloutReport> status(String id);
+    CompletableFuture<RolloutDetails> status(String id);
 
     /// The open rollouts and those that have ended recently, the newest first.
-    CompletableFuture<List<RolloutReport>> list();
+    CompletableFuture<List<RolloutDetails>> list();
 
     /// Ends a rollout. All members show the stable values.
-    CompletableFuture<RolloutReport> abort(String id, String user);
+    CompletableFuture<RolloutDetails> abort(String id, String user);
 
     /// Continues a paused rollout, with this node as its advancing member.
-    default CompletableFuture<RolloutReport> resume(String id, String user) {
+    default CompletableFuture<RolloutDetails> resume(String id, String user) {
         return resume(id, OptionalInt.empty(), user);
     }
 
     /// @param tolerated the new number of members that may stay silent; a higher one needs the right `set`
-    CompletableFuture<RolloutReport> resume(String id, OptionalInt tolerated, String user);
+    CompletableFuture<RolloutDetails> resume(String id, OptionalInt tolerated, String user);
 
     /// Makes the new values stable without the remaining stages.
-    CompletableFuture<RolloutReport> promote(String id, String user);
+    CompletableFuture<RolloutDetails> promote(String id, String user);
 
     /// Completes when [RolloutReport#hasChangedSince] is true, which can be at once. The future has no deadline:
     /// cancel it to stop waiting.

@@ -1,8 +1,11 @@
 package dev.rumor.history;
 
-import dev.rumor.client.security.AccessStatement;
-import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
+import dev.rumor.client.security.AccessStatement;
+import dev.rumor.state.entry.RolloutKeys;
+import java.util.Locale;
+import dev.rumor.state.rollout.ClientAction;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;
@@ -37,22 +40,38 @@ public final class ChangeLines {
         Attributes attributes = applied.record().attributes();
         String author = new Authorship(Revision.authorOf(applied.topic(), attributes), "")
                 .author()
-                .map(each -> " author=" + quote(each.name()) + " verified=" + each.isVerified())
+                .map(each -> author(each.name(), each.isVerified()))
                 .orElse("");
         String end = " id=" + applied.id() + author
-                + (attributes.message().isEmpty() ? "" : " message=" + quote(attributes.message()));
+                + fields("message", attributes.message());
         for (Change change : applied.record().changes()) {
             String action = change.value() == null ? "delete" : "set";
             if (SystemKeys.isRule(change.key())) {
                 String pattern =
                         change.key().substring(SystemKeys.of(SystemKeys.RULES).length());
                 log.info("change: {}-schema pattern={}{}", action, quote(pattern), end);
+            } else if (RolloutKeys.contains(change.key())) {
+                logRollout(change, applied, end, log);
             } else if (SystemKeys.contains(change.key())) {
                 Purges.purgedKey(change.key(), change.value())
                         .ifPresent(key -> log.info("change: purge key={}{}", quote(key), end));
             } else {
                 log.info("change: {} key={}{}", action, quote(change.key()), end);
             }
+        }
+    }
+
+    private static void logRollout(Change change, ReplicaEffect.Applied applied, String end, Logger log) {
+        byte[] value = change.value();
+        String rollout = quote(RolloutKeys.idOf(change.key()));
+        if (value != null && RolloutKeys.isDefinition(change.key())) {
+            log.info("change: start-rollout rollout={}{}", rollout, end);
+        } else if (value != null) {
+            ClientAction.of(change.key(), value, applied.record().attributes()).ifPresent(action -> {
+                String verb = action.kind().name().toLowerCase(Locale.ROOT);
+                String author = action.author().map(each -> author(each.name(), each.isVerified())).orElse("");
+                log.info("change: {}-rollout rollout={} id={}{}", verb, rollout, applied.id(), author);
+            });
         }
     }
 
@@ -75,6 +94,19 @@ public final class ChangeLines {
 
     public static void log(ReplicaEffect.LateWrite late, Logger log) {
         log.warn("a late write may have restored a deleted key: key={} id={}", quote(late.key()), late.id());
+    }
+
+    static String author(String name, boolean isVerified) {
+        return " author=" + quote(name) + " verified=" + isVerified;
+    }
+
+    /// @param fields names and values in turn
+    static String fields(String... fields) {
+        StringBuilder text = new StringBuilder();
+        for (int k = 0; k < fields.length; k += 2) {
+            text.append(fields[k + 1].isEmpty() ? "" : " " + fields[k] + "=" + quote(fields[k + 1]));
+        }
+        return text.toString();
     }
 
     /// A text can end neither its field nor its line.

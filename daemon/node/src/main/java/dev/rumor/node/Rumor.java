@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import dev.rumor.client.RolloutDetails;
 import static java.util.Objects.requireNonNull;
 
 import dev.rumor.api.Callbacks;
@@ -386,7 +387,7 @@ public final class Rumor implements AutoCloseable {
     /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
     /// ```
     public CompletableFuture<RolloutStatus> startRollout(RolloutPlan plan) {
-        return statusOf(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()));
+        return forApplication(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()).thenApply(RolloutReport::status));
     }
 
     /// @throws RumorException if the node does not know this rollout
@@ -426,8 +427,7 @@ public final class Rumor implements AutoCloseable {
         return statusOf(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
     }
 
-    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutReport> report) {
-        return forApplication(report.thenApply(RolloutReport::status));
+    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutDetails> details) { return forApplication(details.thenApply(RolloutDetails::status));
     }
 
     /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
@@ -463,23 +463,33 @@ public final class Rumor implements AutoCloseable {
 
     /// Continues a deployment that waits for an approval.
     public CompletableFuture<RolloutReport> approveRollout(String id) {
-        return forApplication(session.rollouts().approve(requireNonNull(id, "id"), note("").user()));
+        return forApplication(session.rollouts().approve(requireNonNull(id, "id"), note("").user()).thenApply(RolloutDetails::report));
     }
 
     /// Writes the values that a completed rollout has replaced, unless one of its keys has changed since.
     ///
     /// @param message for the history; may be empty
     public CompletableFuture<RolloutReport> undoRollout(String id, String message) {
-        return forApplication(session.rollouts().undo(requireNonNull(id, "id"), note(message)));
+        return forApplication(session.rollouts().undo(requireNonNull(id, "id"), note(message)).thenApply(RolloutDetails::report));
     }
 
     /// Like [#rollout], with the tests of the keys and the next steps.
     public RolloutReport rolloutReport(String id) {
+        return rolloutDetails(id).report();
+    }
+
+    /// Like [#rolloutReport], with the actions of clients.
+    public RolloutDetails rolloutDetails(String id) {
         return await(session.rollouts().status(requireNonNull(id, "id")));
     }
 
     /// Like [#rollouts], with the tests of the keys and the next steps.
     public List<RolloutReport> rolloutReports() {
+        return rolloutDetails().stream().map(RolloutDetails::report).toList();
+    }
+
+    /// Like [#rolloutReports], with the actions of clients.
+    public List<RolloutDetails> rolloutDetails() {
         return await(session.rollouts().list());
     }
 

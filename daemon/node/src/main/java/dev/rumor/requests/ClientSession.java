@@ -1,5 +1,8 @@
 package dev.rumor.requests;
 
+import org.slf4j.helpers.NOPLogger;
+import dev.rumor.client.Author;
+import dev.rumor.history.RequestChanges;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
@@ -56,7 +59,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
     final NodeRequests parts;
     final KeyRequests keys;
     final RecordRequests records;
-    private final MemberRequests members;
+    
     private final Duration maxWait;
     private final boolean usesSuffixes;
 
@@ -70,7 +73,16 @@ sealed class ClientSession implements Session permits ApplicationSession {
         this.keys = new KeyRequests(parts, client, maxWait, mode);
         this.usesSuffixes = usesSuffixes;
         this.records = new RecordRequests(parts, client);
-        this.members = new MemberRequests(parts, client);
+        
+    }
+
+    private MemberRequests members() {
+        return new MemberRequests(parts, keys.client(), newChanges());
+    }
+
+    /// For one request.
+    RequestChanges newChanges() {
+        return new RequestChanges(parts.logsChanges() ? parts.log() : NOPLogger.NOP_LOGGER, new Author(keys.clientName(), keys.isVerified()), keys.client().address());
     }
 
     /// @param request may throw a [dev.rumor.api.NodeException]
@@ -291,7 +303,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<DoctorReport> doctor() {
-        return query(members::examine, maxWait.plus(MemberQueries.MAX_WAIT));
+        return query(members()::examine, maxWait.plus(MemberQueries.MAX_WAIT));
     }
 
     @Override
@@ -308,11 +320,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<String> leave(Duration within) {
-        return start(answer -> members.leave(within, answer));
+        return start(answer -> members().leave(within, answer));
     }
 
     @Override
     public CompletableFuture<Evicted> evict(String name, boolean isForced, String approval, boolean isPreview) {
-        return start(answer -> members.evict(name, isForced, approval, isPreview, answer));
+        return start(answer -> members().evict(name, isForced, approval, isPreview, answer));
     }
 }

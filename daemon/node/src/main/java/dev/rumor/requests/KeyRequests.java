@@ -64,7 +64,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
     }
 
     /// The application that contains the node has no token.
-    private boolean isVerified() {
+    boolean isVerified() {
         return parts.security() != null && client != ApplicationSession.APPLICATION;
     }
 

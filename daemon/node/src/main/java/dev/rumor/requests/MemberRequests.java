@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.history.RequestChanges;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Evicted;
@@ -15,8 +16,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.function.LongFunction;
 
-/// The requests of one client that examine or remove members.
-record MemberRequests(NodeRequests parts, Principal client) {
+/// One request of a client that examines or removes members.
+record MemberRequests(NodeRequests parts, Principal client, RequestChanges changes) {
 
     private static final String REMOTE_CHANGE =
             "this node does not use encryption, so only programs on its host can remove"
@@ -29,11 +30,9 @@ record MemberRequests(NodeRequests parts, Principal client) {
 
     void leave(Duration within, Answer<String> answer) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
-        answer.runOnLoop(
-                () -> change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
+        answer.runOnLoop(() -> { changes.add("leave", "member", parts.node().view().name()); change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
                     answer.succeeded(parts.node().view().name());
-                    parts.node().close();
-                }));
+                    parts.node().close(); }); });
     }
 
     void evict(String name, boolean isForced, String approval, boolean isPreview, Answer<Evicted> answer) {
@@ -56,7 +55,7 @@ record MemberRequests(NodeRequests parts, Principal client) {
             } else {
                 LongFunction<Event> event =
                         number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
-                change(event, "evicted '" + name + "'", answer, succeed);
+                changes.add("evict", "member", name); change(event, "evicted '" + name + "'", answer, succeed);
             }
         });
     }
@@ -73,12 +72,12 @@ record MemberRequests(NodeRequests parts, Principal client) {
                 String name =
                         parts.security() == null ? "" : "'" + client.rights().name() + "' at ";
                 parts.log().info("{}, as requested by client {}{}", description, name, client.address());
-                done.run();
+                changes.finish(null); done.run();
             }
 
             @Override
             public void failed(NodeException failure) {
-                answer.failed(failure);
+                changes.finish(failure); answer.failed(failure);
             }
         });
     }

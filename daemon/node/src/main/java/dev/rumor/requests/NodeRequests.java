@@ -31,7 +31,7 @@ public record NodeRequests(
         LocalRollouts rollouts,
         @Nullable NodeSecurity security,
         int maxPayload,
-        CommitLag commitLag,
+        CommitLag commitLag, boolean logsChanges,
         Logger log)
         implements NodeApi {
 

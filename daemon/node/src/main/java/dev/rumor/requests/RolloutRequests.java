@@ -1,5 +1,10 @@
 package dev.rumor.requests;
 
+import java.util.Locale;
+import dev.rumor.state.rollout.ClientAction;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.host.Callback;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
@@ -55,25 +60,25 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutReport> status(String id) {
-        return session.query(answer -> whenReady(answer, () -> answer.succeeded(find(id).report())));
+    public CompletableFuture<RolloutDetails> status(String id) {
+        return session.query(answer -> whenReady(answer, () -> answer.succeeded(details(find(id)))));
     }
 
     @Override
-    public CompletableFuture<List<RolloutReport>> list() {
+    public CompletableFuture<List<RolloutDetails>> list() {
         return session.query(answer -> whenReady(answer, () -> answer.succeeded(listNow())));
     }
 
-    private List<RolloutReport> listNow() {
+    private List<RolloutDetails> listNow() {
         return parts.keys().rollouts().list().stream()
                 .map(this::view)
                 .filter(RolloutView::isVisible)
-                .map(RolloutView::report)
+                .map(this::details)
                 .toList();
     }
 
     @Override
-    public CompletableFuture<RolloutReport> abort(String id, String user) {
+    public CompletableFuture<RolloutDetails> abort(String id, String user) {
         return control(
                 id,
                 state -> state.hasEnded() && state != RolloutStatus.State.COMPLETED,
@@ -81,24 +86,21 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutReport> resume(String id, OptionalInt tolerated, String user) {
+    public CompletableFuture<RolloutDetails> resume(String id, OptionalInt tolerated, String user) {
         if (tolerated.orElse(0) < 0) {
             return CompletableFuture.failedFuture(new NodeException(
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
         }
-        return control(id, any -> true, engine -> {
-            if (tolerated.orElse(0) > find(id).rollout().tolerated()) {
+        return control(id, any -> true, noting(id, ClientAction.Kind.RESUME, user), engine -> { if (tolerated.orElse(0) > find(id).rollout().tolerated()) {
                 requireSet(id, "tolerating more silent members in");
             }
-            String author =
-                    authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
-            parts.log().info("{} at {} resumes the rollout {}", TerminalText.escape(author), client.address(), id);
+            parts.log().info("{} resumes the rollout {}", nameForLog(user), id);
             return engine.resume(id, tolerated.orElse(-1));
         });
     }
 
     @Override
-    public CompletableFuture<RolloutReport> promote(String id, String user) {
+    public CompletableFuture<RolloutDetails> promote(String id, String user) {
         return control(id, RolloutStatus.State.COMPLETED::equals, engine -> {
             requireSet(id, "promoting");
             return engine.promote(id, authorship(user, ""));
@@ -106,18 +108,18 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutReport> approve(String id, String user) {
+    public CompletableFuture<RolloutDetails> approve(String id, String user) {
         return control(id, any -> true, engine -> engine.approve(id, authorship(user, "")));
     }
 
     @Override
-    public CompletableFuture<RolloutReport> undo(String id, WriteNote note) {
+    public CompletableFuture<RolloutDetails> undo(String id, WriteNote note) {
         return session.start(answer -> whenReady(answer, () -> {
             find(id, ", and " + RolloutEngine.REVERT_ADVICE);
             RolloutView view = findToControl(id);
             requireContact("an undo");
             Attributes by = authorship(note.user(), note.message()).asRevert();
-            submit(id, any -> true, engine -> checked(engine.undo(id, by), view), answer);
+            submit(id, any -> true, noting(id, ClientAction.Kind.UNDO, note.user()), engine -> checked(engine.undo(id, by), view), answer);
         }));
     }
 
@@ -148,15 +150,19 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return view;
     }
 
-    private CompletableFuture<RolloutReport> control(
+    private CompletableFuture<RolloutDetails> control(
             String id, Predicate<RolloutStatus.State> hasWorked, Function<RolloutEngine, Preparation> request) {
+        return control(id, hasWorked, Runnable::run, request);
+    }
+
+    private CompletableFuture<RolloutDetails> control(String id, Predicate<RolloutStatus.State> hasWorked, Consumer<Runnable> followUp, Function<RolloutEngine, Preparation> request) {
         return session.start(answer -> whenReady(answer, () -> {
             RolloutView view = findToControl(id);
             RolloutStatus.State state = view.status().state();
             if (state.hasEnded()) {
                 throw NodeException.conditionFailed("the rollout " + id + " has already ended: " + state.label(), null);
             }
-            submit(id, hasWorked, engine -> checked(request.apply(engine), view), answer);
+            submit(id, hasWorked, followUp, engine -> checked(request.apply(engine), view), answer);
         }));
     }
 
@@ -172,31 +178,51 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     /// @param hasWorked false if another end of the rollout has won against this request
+    /// @param followUp runs after the write, even if the client has gone away, and receives the task that answers
     private void submit(
             String id,
             Predicate<RolloutStatus.State> hasWorked,
-            Function<RolloutEngine, Preparation> request,
-            Answer<RolloutReport> answer) {
-        parts.keys().rollouts().submit(request, ClusterVersion.V0_3, answer.then(written -> {
-            RolloutReport report = stored(id);
-            RolloutStatus status = report.status();
+            Consumer<Runnable> followUp, Function<RolloutEngine, Preparation> request, Answer<RolloutDetails> answer) {
+        Runnable reply = () -> answer.run(_ -> { RolloutDetails details = details(stored(id)); RolloutStatus status = details.status();
             if (!hasWorked.test(status.state())) {
                 throw new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN,
                         "the node has stored the request, but the state of the rollout " + id + " is "
                                 + status.state().label());
             }
-            answer.succeeded(report);
-        }));
+            answer.succeeded(details); });
+        parts.keys().rollouts().submit(request, ClusterVersion.V0_3, Callback.of(_ -> followUp.accept(reply), answer::failed));
     }
 
-    RolloutReport stored(String id) {
+    /// The action has taken effect, so the request succeeds even if the node cannot store the note.
+    private Consumer<Runnable> noting(String id, ClientAction.Kind kind, String user) {
+        Attributes by = authorship(user, "");
+        return reply -> {
+            Callback<Acknowledgement> done = Callback.of(_ -> reply.run(), failure -> {
+                String action = kind.name().toLowerCase(Locale.ROOT);
+parts.log().warn("cannot note the {} of the rollout {} by {}: {}", action, id, nameForLog(user), failure.getMessage());
+                reply.run();
+            });
+            parts.keys().rollouts().submit(engine -> engine.note(id, kind, by), ClusterVersion.V0_3, done);
+        };
+    }
+
+    private String nameForLog(String user) {
+String author = authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
+return TerminalText.escape(author) + " at " + client.address();
+    }
+
+    private RolloutDetails details(RolloutView view) {
+        return view.details(parts.keys().rollouts().steps(view.rollout().id()));
+    }
+
+    RolloutView stored(String id) {
         RolloutProgress rollout = parts.keys()
                 .rollouts()
                 .status(id)
                 .orElseThrow(() -> new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN, "the node has stored the rollout " + id + " but cannot read it"));
-        return view(rollout).report();
+        return view(rollout);
     }
 
     @Override

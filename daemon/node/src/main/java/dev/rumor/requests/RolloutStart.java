@@ -276,6 +276,6 @@ final class RolloutStart {
         rollouts.submit(
                 engine -> engine.start(id, request),
                 isPlain ? ClusterVersion.V0_3 : ClusterVersion.V0_4,
-                answer.then(written -> succeed.accept(requests.stored(id))));
+                answer.then(written -> succeed.accept(requests.stored(id).report())));
     }
 }

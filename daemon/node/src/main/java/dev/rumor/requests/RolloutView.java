@@ -1,5 +1,9 @@
 package dev.rumor.requests;
 
+import dev.rumor.client.RolloutDetails;
+import dev.rumor.state.rollout.ClientAction;
+import dev.rumor.client.Author;
+import dev.rumor.client.RolloutAction;
 import static dev.rumor.client.text.HiddenValues.END_OF_GATE;
 
 import dev.rumor.client.KeyChange;
@@ -48,6 +52,19 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
     private boolean maySet(KeyEntry entry) {
         return rights.allows(Rights.Action.SET, entry.key());
+    }
+
+    /// @param steps the entries of the rollout, the oldest first
+    RolloutDetails details(List<KeyEntry> steps) {
+        return new RolloutDetails(report(), steps.stream().flatMap(each -> action(each).stream()).toList());
+    }
+
+    private static Optional<RolloutAction> action(KeyEntry step) {
+        return ClientAction.of(step.key(), step.value(), step.attributes())
+                .map(action -> new RolloutAction(
+                        RolloutAction.Kind.valueOf(action.kind().name()),
+                        action.author().map(author -> new Author(author.name(), author.isVerified())),
+                        Instant.ofEpochMilli(step.wallMillis())));
     }
 
     RolloutReport report() {

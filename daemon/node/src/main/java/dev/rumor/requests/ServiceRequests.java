@@ -1,5 +1,8 @@
 package dev.rumor.requests;
 
+import dev.rumor.history.RequestChanges;
+import dev.rumor.api.ChangeLog;
+import java.util.function.Function;
 import dev.rumor.api.Catalog;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.NodeException;
@@ -24,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// The requests of one client for services. They wait until the node is ready.
-record ServiceRequests(NodeRequests parts, Session session, Principal client) implements Services {
+record ServiceRequests(NodeRequests parts, ClientSession session, Principal client) implements Services {
 
     private LocalServices own() {
         return parts.services().local();
@@ -38,7 +41,7 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
         return whenReady(() -> checkVersion(service)
                 .thenCompose(_ -> checkNames(service))
-                .thenCompose(_ -> own().register(client.rights(), service, others))
+                .thenCompose(_ -> logged(log -> own().register(client.rights(), log, service, others)))
                 .thenCompose(_ -> raiseVersion(service)));
     }
 
@@ -81,17 +84,17 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Boolean> deregister(String id) {
-        return whenLoaded(() -> own().deregister(client.rights(), id));
+        return whenLoaded(() -> logged(log -> own().deregister(client.rights(), log, id)));
     }
 
     @Override
     public CompletableFuture<Void> addCheck(CheckDefinition check) {
-        return whenReady(() -> own().addCheck(client.rights(), check));
+        return whenReady(() -> logged(log -> own().addCheck(client.rights(), log, check)));
     }
 
     @Override
     public CompletableFuture<Boolean> removeCheck(String id) {
-        return whenReady(() -> own().removeCheck(client.rights(), id));
+        return whenReady(() -> logged(log -> own().removeCheck(client.rights(), log, id)));
     }
 
     @Override
@@ -102,7 +105,7 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     @Override
     public CompletableFuture<Void> maintenance(String id, boolean isEnabled, String reason) {
         return whenLoaded(() ->
-                own().maintenance(client.rights(), id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason))));
+                logged(log -> own().maintenance(client.rights(), log, id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason)))));
     }
 
     @Override
@@ -119,14 +122,14 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
         return whenReady(() -> published()
                 .awaitFirst(client)
                 .thenCompose(_ -> update.service().map(this::checkNames).orElseGet(CompletableFuture::allOf))
-                .thenCompose(_ -> parts.services().external().register(client.rights(), update)));
+                .thenCompose(_ -> logged(log -> parts.services().external().register(client.rights(), log, update))));
     }
 
     @Override
     public CompletableFuture<Void> deregisterExternal(String node, String serviceId, String checkId) {
         return whenReady(() -> published()
                 .awaitFirst(client)
-                .thenCompose(_ -> parts.services().external().deregister(client.rights(), node, serviceId, checkId)));
+                .thenCompose(_ -> logged(log -> parts.services().external().deregister(client.rights(), log, node, serviceId, checkId))));
     }
 
     @Override
@@ -168,6 +171,11 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     @Override
     public CompletableFuture<Catalog> awaitChange(Catalog since, String service) {
         return published().awaitChange(client, since, service);
+    }
+
+    private <T> CompletableFuture<T> logged(Function<ChangeLog, CompletableFuture<T>> request) {
+        RequestChanges changes = session.newChanges();
+        return request.apply(changes).whenComplete((_, failure) -> changes.finish(failure));
     }
 
     /// For requests that need only the registrations of this member, which a node that is too small still has.

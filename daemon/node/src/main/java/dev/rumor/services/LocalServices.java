@@ -1,5 +1,6 @@
 package dev.rumor.services;
 
+import dev.rumor.api.ChangeLog;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.api.Services;
 import dev.rumor.client.CheckDefinition;
@@ -184,11 +185,11 @@ public final class LocalServices {
         listeners.add(listener);
     }
 
-    public CompletableFuture<Void> register(Rights rights, ServiceDefinition service, Services.OtherChecks others) {
+    public CompletableFuture<Void> register(Rights rights, ChangeLog log, ServiceDefinition service, Services.OtherChecks others) {
         return store.admit(
                 ServiceMemory.waiting(service),
-                () -> edit(rights, true, editor -> editor.register(service, others))
-                        .thenRun(requests.beginRegistration(service.id(), others == Services.OtherChecks.REMOVE))
+                () -> edit(rights, log, true, editor -> editor.register(service, others))
+                        .thenRun(requests.beginRegistration(service.id(), others == Services.OtherChecks.REMOVE, log))
                         .thenRun(() -> registered(service.id())));
     }
 
@@ -197,25 +198,25 @@ public final class LocalServices {
         health.publishIfOutdated();
     }
 
-    public CompletableFuture<Boolean> deregister(Rights rights, String id) {
-        return onExecutor(() -> requests.deregister(rights, id));
+    public CompletableFuture<Boolean> deregister(Rights rights, ChangeLog log, String id) {
+        return onExecutor(() -> requests.deregister(rights, log, id));
     }
 
-    public CompletableFuture<Void> addCheck(Rights rights, CheckDefinition check) {
+    public CompletableFuture<Void> addCheck(Rights rights, ChangeLog log, CheckDefinition check) {
         return store.admit(
                 ServiceMemory.waiting(check),
-                () -> edit(rights, true, editor -> editor.addCheck(check)).thenRun(health::publishIfOutdated));
+                () -> edit(rights, log, true, editor -> editor.addCheck(check)).thenRun(health::publishIfOutdated));
     }
 
-    public CompletableFuture<Boolean> removeCheck(Rights rights, String id) {
+    public CompletableFuture<Boolean> removeCheck(Rights rights, ChangeLog log, String id) {
         return onExecutor(() -> {
             Optional<String> maintained = RegistrationEditor.maintainedBy(id)
                     .filter(_ -> current().check(id).isPresent());
             if (maintained.isPresent()) {
-                return requests.maintenance(rights, maintained.get(), false, "").thenApply(_ -> true);
+                return requests.maintenance(rights, log, maintained.get(), false, "").thenApply(_ -> true);
             }
             AtomicBoolean existed = new AtomicBoolean();
-            return edit(rights, false, editor -> existed.set(editor.removeCheck(id)))
+            return edit(rights, log, false, editor -> existed.set(editor.removeCheck(id)))
                     .thenApply(_ -> existed.get());
         });
     }
@@ -224,15 +225,15 @@ public final class LocalServices {
         return onExecutor(() -> requests.updateCheck(rights, id, status, output));
     }
 
-    public CompletableFuture<Void> maintenance(Rights rights, String id, boolean isEnabled, String reason) {
-        return onExecutor(() -> requests.maintenance(rights, id, isEnabled, reason));
+    public CompletableFuture<Void> maintenance(Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
+        return onExecutor(() -> requests.maintenance(rights, log, id, isEnabled, reason));
     }
 
     public CompletableFuture<Void> replaceFromFiles(
             List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete) {
         return onExecutor(() -> {
             List<Runnable> registered = services.stream()
-                    .map(each -> requests.beginRegistration(each.id(), false))
+                    .map(each -> requests.beginRegistration(each.id(), false, ChangeLog.NONE))
                     .toList();
             return configured
                     .replaceFiles(services, checks, isComplete)
@@ -276,8 +277,8 @@ public final class LocalServices {
         return draft;
     }
 
-    private CompletableFuture<Boolean> edit(Rights rights, boolean isLimited, Consumer<RegistrationEditor> change) {
-        return store.write(isLimited, draft -> change.accept(new RegistrationEditor(draft, rights, policy)));
+    private CompletableFuture<Boolean> edit(Rights rights, ChangeLog log, boolean isLimited, Consumer<RegistrationEditor> change) {
+        return store.write(isLimited, draft -> new RegistrationEditor(draft, rights, policy).track(log, change));
     }
 
     private <T> CompletableFuture<T> onExecutor(Supplier<CompletableFuture<T>> request) {

@@ -1,5 +1,6 @@
 package dev.rumor.rollouts;
 
+import dev.rumor.client.RolloutDetails;
 import static dev.rumor.rollouts.RolloutSteps.assertFails;
 import static dev.rumor.rollouts.RolloutSteps.awaitText;
 import static dev.rumor.rollouts.RolloutSteps.plan;
@@ -196,7 +197,7 @@ class RolloutClusterTest {
                     .id();
             Rollouts rollouts = session(node, "admin").rollouts();
             // Both ends wait for the first write, so the node stores and applies them together.
-            List<CompletableFuture<RolloutReport>> results = CompletableFuture.supplyAsync(
+            List<CompletableFuture<RolloutDetails>> results = CompletableFuture.supplyAsync(
                             () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
                             node.host().loop())
                     .join();
@@ -290,7 +291,7 @@ class RolloutClusterTest {
         Rollouts stranger = session(plain, "get other").rollouts();
         assertFails(partial.start(plan, ""), ErrorCode.DENIED, "s/secret");
         String id = stage(plan);
-        RolloutReport report = partial.status(id).join();
+        RolloutReport report = partial.status(id).join().report();
         RolloutStatus status = report.status();
         assertThat(status.changes()).containsExactly(set("s/open", "new"));
         assertThat(status.hiddenKeys()).isOne();

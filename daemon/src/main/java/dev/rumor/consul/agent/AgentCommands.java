@@ -16,7 +16,7 @@ public final class AgentCommands {
     public static void addTo(RouteTable routes, AgentHost host, boolean isSecured) {
         routes.put("/agent/reload", request -> reload(request, host));
         routes.put("/agent/leave", request -> leave(request, host, isSecured));
-        routes.put("/agent/force-leave/**", request -> evict(request.session(), request.name(), isSecured));
+        routes.put("/agent/force-leave/**", request -> evict(request.reader(), request.name(), isSecured));
     }
 
     private static ApiResponse reload(ConsulRequest request, AgentHost host) {
@@ -36,7 +36,7 @@ public final class AgentCommands {
         if (!isSecured && !request.http().client().isOnThisHost()) {
             throw new HttpError(ErrorCode.DENIED, "without security, only a program on its host can stop the daemon");
         }
-        request.http().answered().thenRun(host.stop());
+        request.http().answered().thenRun(() -> host.stop().accept(request.http().client()));
         return RouteTable.EMPTY;
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.consul.agent;
 
+import dev.rumor.api.Principal;
+import java.util.function.Consumer;
 import dev.rumor.client.Address;
 import dev.rumor.http.api.Metrics;
 import java.util.List;
@@ -11,9 +13,9 @@ import java.util.function.Supplier;
 ///
 /// @param metrics empty if the daemon collects none
 /// @param reload loads the service files, and returns the errors of those that it could not load
-/// @param stop starts to stop the daemon, and makes its instances critical at once
+/// @param stop starts to stop the daemon, and makes its instances critical at once; it receives the client
 public record AgentHost(
         Optional<Address> dns,
         Optional<Metrics> metrics,
         Supplier<CompletableFuture<List<String>>> reload,
-        Runnable stop) {}
+        Consumer<Principal> stop) {}

@@ -39,7 +39,7 @@ public record AgentWrites(ConsulRequest request, Services services, boolean isUn
         routes.put("/agent/" + path, request -> {
             try {
                 AgentWrites agent = new AgentWrites(
-                        request, request.session().services(), routes.options().isUnknown404());
+                        request, request.reader().services(), routes.options().isUnknown404());
                 return ApiResponse.after(write.apply(agent), _ -> RouteTable.EMPTY);
             } catch (IllegalArgumentException invalid) {
                 throw HttpError.invalid(String.valueOf(invalid.getMessage()));

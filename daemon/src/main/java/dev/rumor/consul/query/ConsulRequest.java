@@ -67,7 +67,7 @@ public record ConsulRequest(String route, ApiRequest http, Session session) {
         return new WriteNote(parameter("author"), parameter("message"));
     }
 
-    /// The session for reads of keys.
+    /// The session with the name that the client states, for reads of keys and the log of changes.
     public Session reader() {
         return http.readerName().map(session::named).orElseGet(session::inspecting);
     }

@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -40,7 +41,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         HiddenValues hidden = hidden(request);
         return ApiResponse.after(
                 filterFailure(hidden, rollouts.start(plan.rollout(), plan.services(), author(request))),
-                report -> created(report, hidden.filter(RolloutJson.status(report))));
+                report -> created(report, hidden.filter(RolloutJson.status(RolloutDetails.of(report)))));
     }
 
     ApiResponse deploy(ApiRequest request) {
@@ -103,7 +104,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     private static ApiResponse tagged(
-            ApiRequest request, RolloutReport report, boolean hasValues, HiddenValues hidden) {
+            ApiRequest request, RolloutDetails report, boolean hasValues, HiddenValues hidden) {
         JsonObject json = hasValues ? RolloutJson.withValues(report) : RolloutJson.status(report);
         String body = hidden.filter(json) + "\n";
         // The passing of time is no change of the rollout.
@@ -115,7 +116,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         return ApiResponse.of(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
     }
 
-    private static long size(RolloutReport report) {
+    private static long size(RolloutDetails report) {
         return (long) HOST_BYTES * report.status().hosts().size()
                 + report.status().changes().stream()
                         .mapToLong(each -> each.key().length() + (each.value() == null ? 0 : each.value().length))
@@ -147,7 +148,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         return changed(hidden(request), writable(request).undo(id(request), KeyEndpoint.note(request)));
     }
 
-    private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutReport> result) {
+    private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutDetails> result) {
         return ApiResponse.after(
                 filterFailure(hidden, result), report -> ApiResponse.json(hidden.filter(RolloutJson.status(report))));
     }

@@ -2459,7 +2459,7 @@ components:
       type: object
       required: [id, state, reason, author, author_verified, message, advancing_member, started, keys, hidden_keys,
         soak_ms, tolerate, has_gates, stage, stages, succeeded, coverage, untested_keys, services, waiting_for,
-        awaits_approval, remaining_ms, deployment]
+        awaits_approval, remaining_ms, actions, deployment]
       properties:
         id: { type: string }
         state:
@@ -2508,6 +2508,18 @@ components:
         waiting_for: { type: string, description: Completes the words "waiting for". Empty after the end. }
         awaits_approval: { type: boolean, description: Whether the rollout is paused until a client approves the stage. }
         remaining_ms: { type: integer, description: The soak time that the current and the later stages still need. }
+        actions:
+          description: The requests with which clients have changed the rollout after its start, the oldest first.
+          type: array
+          items:
+            type: object
+            required: [action, verified, time]
+            properties:
+              action: { enum: [approve, promote, abort, resume, undo] }
+              author: { type: string, description: Absent if it is not known. }
+              verified: { type: boolean, description: Whether the author is the name of a token or certificate. }
+              time: { $ref: "#/components/schemas/Time" }
+            additionalProperties: false
         deployment: { type: boolean, description: "Only a deployment has `deadline`, `allow_untested` and `approve_after`." }
         deadline: { $ref: "#/components/schemas/Time" }
         allow_untested: { type: boolean }

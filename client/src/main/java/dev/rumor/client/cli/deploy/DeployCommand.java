@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.DeployPlan;
@@ -98,7 +99,7 @@ public final class DeployCommand extends RolloutCommand {
             }
             stages.warnOfUnselectedHosts(stdio);
             if (!dryRun) {
-                follow(report, true);
+                follow(RolloutDetails.of(report), true);
             }
         });
     }

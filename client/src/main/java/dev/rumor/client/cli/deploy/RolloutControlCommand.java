@@ -60,9 +60,9 @@ final class RolloutControlCommand extends RolloutCommand {
     void run() {
         try (RumorClient client = node.connect()) {
             switch (action) {
-                case ABORT -> print(client.abortRollout(id));
+                case ABORT -> print(client, client.abortRollout(id));
                 case RESUME -> resume(client);
-                case PROMOTE -> print(client.promoteRollout(id));
+                case PROMOTE -> print(client, client.promoteRollout(id));
                 case APPROVE -> approve(client);
                 case UNDO -> undo(client);
             }
@@ -75,7 +75,7 @@ final class RolloutControlCommand extends RolloutCommand {
         if (status.state() == RolloutStatus.State.PAUSED) {
             throw RumorException.failed(RolloutText.result(client.rolloutReport(id)));
         }
-        print(status);
+        print(client, status);
         if (status.state() == RolloutStatus.State.RUNNING && !json) {
             stdio.printError("the rollout pauses again if a stage has more silent hosts than --tolerate "
                     + status.tolerated() + " allows; 'rumor rollout status --follow " + id + "' waits for the result");
@@ -85,12 +85,12 @@ final class RolloutControlCommand extends RolloutCommand {
     private void approve(RumorClient client) {
         RolloutReport report = client.approveRollout(id);
         check(report);
-        print(RolloutJson.status(report), "approved; " + RolloutText.result(report));
+        print(client, report, "approved; " + RolloutText.result(report));
     }
 
     private void undo(RumorClient client) {
         RolloutReport report = client.undoRollout(id, message.text());
-        print(RolloutJson.status(report), "rollout " + id + " undone: its keys have their previous values");
+        print(client, report, "rollout " + id + " undone: its keys have their previous values");
     }
 
     /// Another end of the rollout can win against the request.
@@ -105,15 +105,25 @@ final class RolloutControlCommand extends RolloutCommand {
         }
     }
 
-    private void print(RolloutStatus status) {
+    private void print(RumorClient client, RolloutStatus status) {
         RolloutReport report = RolloutReport.of(status);
         check(report);
-        print(RolloutJson.status(status), RolloutText.result(report));
+        print(client, report, RolloutText.result(report));
     }
 
-    private void print(JsonObject object, String text) {
+    private void print(RumorClient client, RolloutReport report, String text) {
         HiddenValues hidden = hide.values();
-        stdio.out().println(json ? hidden.filter(object) : TerminalText.escape(hidden.filter(text)));
+        stdio.out().println(json ? hidden.filter(details(client, report)) : TerminalText.escape(hidden.filter(text)));
         stdio.out().flush();
+    }
+
+    /// The change has succeeded, so a failure of this second request must not fail the command.
+    private JsonObject details(RumorClient client, RolloutReport known) {
+        try {
+            return RolloutJson.status(client.rolloutDetails(id));
+        } catch (RumorException e) {
+            stdio.printError("cannot read the details of the rollout: " + e.getMessage());
+            return RolloutJson.status(known.status());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
@@ -40,13 +41,14 @@ final class RolloutFollower {
     ///
     /// @param mayAbort whether to abort a deployment that is still open after its deadline
     /// @throws RumorException if the result is unknown
-    RolloutReport follow(RolloutReport first, boolean mayAbort) {
+    RolloutReport follow(RolloutDetails details, boolean mayAbort) {
+RolloutReport first = details.report();
         String id = first.id();
         Thread notice = new Thread(() -> stdio.printError("the rollout continues without this command; follow it with"
                 + " 'rumor rollout status --follow " + id + "', or end it with 'rumor rollout abort " + id + "'"));
         Runtime.getRuntime().addShutdownHook(notice);
         try {
-            progress.show(first);
+            progress.show(details);
             if (first.status().state().hasEnded()) {
                 return first;
             }
@@ -99,20 +101,20 @@ final class RolloutFollower {
     private RolloutReport awaitEnd(String id) {
         while (true) {
             try (RumorClient client = node.connect()) {
-                return client.awaitRolloutReport(id, this::show);
+                return client.awaitRolloutDetails(id, this::show).report();
             } catch (RumorException e) {
                 pauseOrFail(id, e);
             }
         }
     }
 
-    private void show(RolloutReport report) {
+    private void show(RolloutDetails details) {
         if (isDisconnected) {
             stdio.printError("connected again");
         }
         isDisconnected = false;
         refused = Duration.ZERO;
-        progress.show(report);
+        progress.show(details);
     }
 
     /// A refusal can be temporary too: another node may lack the rollout, and a new daemon replaces its token.

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -27,7 +27,7 @@ final class RolloutListCommand extends RolloutCommand {
     @Override
     void run() {
         try (RumorClient client = node.connect()) {
-            List<RolloutReport> all = client.rolloutReports();
+            List<RolloutDetails> all = client.rolloutDetails();
             if (json) {
                 stdio.out()
                         .println(JsonObject.array(all.stream()
@@ -35,7 +35,7 @@ final class RolloutListCommand extends RolloutCommand {
                                 .map(hide.values()::filter)
                                 .toList()));
             } else {
-                print(all.stream().map(RolloutReport::status).toList());
+                print(all.stream().map(RolloutDetails::status).toList());
             }
         }
         stdio.out().flush();

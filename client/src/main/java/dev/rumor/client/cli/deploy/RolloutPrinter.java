@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.RolloutReport;
@@ -46,11 +47,12 @@ final class RolloutPrinter {
         this.hidden = hidden;
     }
 
-    synchronized void show(RolloutReport report) {
+    synchronized void show(RolloutDetails details) {
+RolloutReport report = details.report();
         if (!json) {
             print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
         } else if (last == null || report.hasChangedSince(last)) {
-            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(report))));
+            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(details))));
         }
         last = report;
     }

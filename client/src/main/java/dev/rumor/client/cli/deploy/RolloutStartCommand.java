@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
@@ -74,7 +75,7 @@ final class RolloutStartCommand extends RolloutCommand {
                     + " check or 'rumor watch --exec'");
         }
         stages.warnOfUnselectedHosts(stdio);
-        follow(report, true);
+        follow(RolloutDetails.of(report), true);
     }
 
     private List<KeyChange> changes() throws IOException {

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.RolloutAction;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ErrorCode;
@@ -44,33 +46,34 @@ final class RolloutStatusCommand extends RolloutCommand {
 
     @Override
     void run() {
-        RolloutReport report = read();
+        RolloutDetails details = read();
         if (follows) {
-            follow(report, false);
+            follow(details, false);
             return;
         }
         if (json) {
-            stdio.out().println(hide.values().filter(RolloutJson.status(report)));
+            stdio.out().println(hide.values().filter(RolloutJson.status(details)));
         } else {
-            printPlan(report);
+            printPlan(details);
             stdio.out().println("");
-            printHosts(report);
+            printHosts(details.report());
         }
         stdio.out().flush();
     }
 
-    private RolloutReport read() {
+    private RolloutDetails read() {
         try (RumorClient client = node.connect()) {
             if (!isNewest) {
-                return client.rolloutReport(id);
+                return client.rolloutDetails(id);
             }
-            return client.rolloutReports().stream()
+            return client.rolloutDetails().stream()
                     .findFirst()
                     .orElseThrow(() -> RumorException.of(ErrorCode.NOT_KNOWN, "this node knows no rollout"));
         }
     }
 
-    private void printPlan(RolloutReport report) {
+    private void printPlan(RolloutDetails details) {
+RolloutReport report = details.report();
         RolloutStatus status = report.status();
         Table table = new Table()
                 .row("rollout", status.id())
@@ -81,6 +84,10 @@ final class RolloutStatusCommand extends RolloutCommand {
             table.row("message", status.message());
         }
         table.row("started", Timestamps.format(status.started()));
+        for (RolloutAction action : details.actions()) {
+            String author = action.author().map(each -> " by " + each).orElse("");
+            table.row(title(action.kind()), Timestamps.format(action.time()) + author);
+        }
         status.ended().ifPresent(time -> table.row("ended", Timestamps.format(time)));
         table.row("soak time", Quantity.format(status.soak()))
                 .row("tolerated", Quantity.number(status.tolerated()))
@@ -88,6 +95,16 @@ final class RolloutStatusCommand extends RolloutCommand {
         addTests(report, table);
         addOutlook(report, table);
         table.print(stdio.out());
+    }
+
+    private static String title(RolloutAction.Kind kind) {
+        return switch (kind) {
+            case APPROVE -> "approved";
+            case PROMOTE -> "promoted";
+            case ABORT -> "aborted";
+            case RESUME -> "resumed";
+            case UNDO -> "undone";
+        };
     }
 
     private static void addTests(RolloutReport report, Table table) {

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +104,7 @@ class RolloutFollowerTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RolloutPrinter printer =
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
-        printer.show(report("running", HOUR));
+        printer.show(RolloutDetails.of(report("running", HOUR)));
         out.reset();
 
         for (int seconds = 60; seconds > 0; seconds--) {

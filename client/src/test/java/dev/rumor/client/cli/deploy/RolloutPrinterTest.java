@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +49,7 @@ class RolloutPrinterTest {
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
 
         for (int count = 0; count <= 1000; count += 20) {
-            progress.show(RolloutReport.of(status("running", count, state)));
+            progress.show(RolloutDetails.of(RolloutReport.of(status("running", count, state))));
         }
 
         assertThat(out.toString(UTF_8)).contains("n9 and 990 more").doesNotContain("\033");

@@ -62,6 +62,11 @@ public final class RolloutAccess {
         return engine.list();
     }
 
+    /// See [RolloutEngine#steps].
+    public List<KeyEntry> steps(String id) {
+        return engine.steps(id);
+    }
+
     /// See [RolloutEngine#hasPurgedPlan].
     public boolean hasPurgedPlan(String key) {
         return engine.hasPurgedPlan(key);

@@ -1,5 +1,8 @@
 package dev.rumor.services.catalog;
 
+import dev.rumor.client.CheckState;
+import dev.rumor.api.ChangeLog;
+import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.api.NodeException;
@@ -24,12 +27,13 @@ final class ExternalEdit {
     private static final int MAX_CHECKS_PER_REQUEST = 256;
 
     private final Rights rights;
+private final ChangeLog log;
     private final ExternalHost before;
     private final Map<String, Optional<byte[]>> changes = new TreeMap<>();
     private ExternalHost host;
 
-    ExternalEdit(Rights rights, ExternalHost host) {
-        this.rights = rights;
+    ExternalEdit(Rights rights, ChangeLog log, ExternalHost host) {
+        this.rights = rights; this.log = log;
         this.before = host;
         this.host = host;
         require(Rights.Action.EXTERNAL, host.key());
@@ -108,15 +112,39 @@ final class ExternalEdit {
 
     private void put(ExternalEntry entry) {
         String path = host.path(entry);
-        changes.put(path, Optional.of(entry.encode()));
+        report(host.get(path), Optional.of(entry)); changes.put(path, Optional.of(entry.encode()));
         host = host.with(path, entry, Instant.EPOCH);
     }
 
     private void remove(String path) {
         if (host.get(path).isPresent()) {
-            changes.put(path, Optional.empty());
+            report(host.get(path), Optional.empty()); changes.put(path, Optional.empty());
             host = host.with(path, null, Instant.EPOCH);
         }
+    }
+
+    private void report(Optional<ExternalEntry> old, Optional<ExternalEntry> now) {
+        ExternalEntry entry = now.or(() -> old).orElseThrow();
+        ExternalNode node = entry.node();
+        ServiceChanges parts = new ServiceChanges(log, node.name());
+        if (entry.service() != null) {
+            parts.service(old.map(ExternalEntry::service), now.map(ExternalEntry::service));
+        } else if (entry.check() instanceof Check check) {
+            if (!definitionOfCheck(old).equals(definitionOfCheck(now))) {
+                parts.check(check.state(), now.isPresent());
+            }
+        } else if (!old.equals(now)) {
+            String action = now.isPresent() ? "register-node" : "deregister-node";
+            log.add(action, "node", node.name(), "address", node.address());
+        }
+    }
+
+    /// A monitor reports each result with a registration, so the status and the output do not count.
+    private static Optional<List<String>> definitionOfCheck(Optional<ExternalEntry> entry) {
+        return entry.map(ExternalEntry::check).map(check -> {
+            CheckState state = check.state();
+            return List.of(check.definition(), state.name(), state.notes(), state.serviceId());
+        });
     }
 
     /// @param serviceId empty for all instances of the node

@@ -1,5 +1,6 @@
 package dev.rumor.services.catalog;
 
+import dev.rumor.api.ChangeLog;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
@@ -35,11 +36,11 @@ public final class ExternalServices {
         this.executor = executor;
     }
 
-    public CompletableFuture<Void> register(Rights rights, ExternalNode.Update update) {
+    public CompletableFuture<Void> register(Rights rights, ChangeLog log, ExternalNode.Update update) {
         ExternalNode node = update.node();
         return write(memory(update), () -> {
             ExternalHost host = hosts.get(node.name());
-            ExternalEdit edit = new ExternalEdit(rights, host);
+            ExternalEdit edit = new ExternalEdit(rights, log, host);
             refuseMember(node.name());
             Map<String, Optional<byte[]>> changes = edit.register(update);
             boolean keepsId =
@@ -48,16 +49,16 @@ public final class ExternalServices {
                 // Consul renames a node by its id, and drops its instances and checks.
                 hosts.all().stream()
                         .filter(other -> other.node().id().equalsIgnoreCase(node.id()))
-                        .forEach(other -> changes.putAll(new ExternalEdit(rights, other).deregister("", "")));
+                        .forEach(other -> changes.putAll(new ExternalEdit(rights, log, other).deregister("", "")));
             }
             return changes;
         });
     }
 
-    public CompletableFuture<Void> deregister(Rights rights, String node, String serviceId, String checkId) {
+    public CompletableFuture<Void> deregister(Rights rights, ChangeLog log, String node, String serviceId, String checkId) {
         return write(REQUEST_BYTES + 2L * (serviceId.length() + checkId.length()), () -> {
             Map<String, Optional<byte[]>> changes =
-                    new ExternalEdit(rights, hosts.get(node)).deregister(serviceId, checkId);
+                    new ExternalEdit(rights, log, hosts.get(node)).deregister(serviceId, checkId);
             if (changes.isEmpty()) {
                 refuseMember(node);
             }

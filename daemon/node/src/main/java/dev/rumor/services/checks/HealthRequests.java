@@ -1,5 +1,8 @@
 package dev.rumor.services.checks;
 
+import dev.rumor.api.ChangeLog;
+import java.util.Optional;
+import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckStatus;
@@ -66,11 +69,10 @@ public final class HealthRequests {
         });
     }
 
-    public CompletableFuture<Void> maintenance(Rights rights, String id, boolean isEnabled, String reason) {
+    public CompletableFuture<Void> maintenance(Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
         return afterRegistration(
                 store.stored().get(id).isPresent(),
-                () -> withdraw(
-                        rights,
+                () -> withdraw(rights, log,
                         id,
                         isEnabled
                                 ? NoticeItems.ofInstance(id, State.MAINTENANCE, reason)
@@ -78,12 +80,11 @@ public final class HealthRequests {
                         editor -> editor.maintenance(id, isEnabled, reason)));
     }
 
-    public CompletableFuture<Boolean> deregister(Rights rights, String id) {
+    public CompletableFuture<Boolean> deregister(Rights rights, ChangeLog log, String id) {
         return afterRegistration(
                 store.stored().get(id).isPresent(),
                 () -> editor(rights, id).deregister(id)
-                        ? withdraw(
-                                        rights,
+                        ? withdraw(rights, log,
                                         id,
                                         NoticeItems.ofInstance(id, State.REMOVED, ""),
                                         editor -> editor.deregister(id))
@@ -91,13 +92,14 @@ public final class HealthRequests {
                         : CompletableFuture.completedFuture(false));
     }
 
-    private CompletableFuture<Void> withdraw(
-            Rights rights, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
-        change.accept(editor(rights, id));
+    private CompletableFuture<Void> withdraw(Rights rights, ChangeLog log, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
+        // A request that the node can announce takes effect now, and any other with its write.
+        editor(rights, id).track(canAnnounce ? log : ChangeLog.NONE, change);
+        ChangeLog ofWrite = canAnnounce ? ChangeLog.NONE : log;
         if (!canAnnounce && store.isSuspended(id) && request.state() != State.REMOVED) {
             throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(ServiceMemory.MAX_RUNNING));
         }
-        CompletableFuture<Void> answer = write(draft -> change.accept(new RegistrationEditor(draft, rights, policy)));
+        CompletableFuture<Void> answer = write(draft -> new RegistrationEditor(draft, rights, policy).track(ofWrite, change));
         if (canAnnounce) {
             withdrawals.put(id, request);
         } else {
@@ -108,7 +110,7 @@ public final class HealthRequests {
 
     /// Returns the task that follows a successful registration. If the map still lacks an earlier removal, the instance
     /// must begin like a new one nevertheless.
-    public Runnable beginRegistration(String id, boolean endsMaintenance) {
+    public Runnable beginRegistration(String id, boolean endsMaintenance, ChangeLog log) {
         HealthNotice.Item earlier = withdrawals.get(id);
         return () -> {
             if (earlier == null || withdrawals.get(id) != earlier) {
@@ -116,7 +118,9 @@ public final class HealthRequests {
             }
             boolean wasRemoved = earlier.state() == State.REMOVED;
             if (wasRemoved || endsMaintenance) {
-                withdrawals.put(id, NoticeItems.ofInstance(id, State.IN_SERVICE, ""));
+                Optional<Registration> before = withWithdrawal(id).get(id);
+withdrawals.put(id, NoticeItems.ofInstance(id, State.IN_SERVICE, ""));
+ServiceChanges.compare(before, withWithdrawal(id).get(id), log);
             }
             if (wasRemoved) {
                 store.stored().get(id).ifPresent(instance -> instance.checks().forEach(runner::restart));
@@ -127,9 +131,11 @@ public final class HealthRequests {
 
     /// An editor that only validates a request for this instance.
     private RegistrationEditor editor(Rights rights, String id) {
-        Registrations draft = store.stored().draft();
-        withdrawals.write(id, draft);
-        return new RegistrationEditor(draft, rights, policy);
+        return new RegistrationEditor(withWithdrawal(id).draft(), rights, policy);
+    }
+
+    private Registrations withWithdrawal(String id) {
+        Registrations draft = store.stored().draft(); withdrawals.write(id, draft); return draft;
     }
 
     /// A client can use an id while its registration still waits for the disk.

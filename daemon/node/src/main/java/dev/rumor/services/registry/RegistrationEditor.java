@@ -1,5 +1,7 @@
 package dev.rumor.services.registry;
 
+import dev.rumor.api.ChangeLog;
+import java.util.function.Consumer;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services.OtherChecks;
 import dev.rumor.client.CheckDefinition;
@@ -24,6 +26,12 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
 
     private static final String MEMBER_MAINTENANCE = "_node_maintenance";
     private static final String SERVICE_MAINTENANCE = "_service_maintenance:";
+
+    /// Makes a change, and reports the differences. The draft must have no other changes.
+    public void track(ChangeLog log, Consumer<RegistrationEditor> change) {
+        change.accept(this);
+        draft.reportChanges(log);
+    }
 
     public void register(ServiceDefinition service, OtherChecks others) {
         register(service, others, false, draft.get(service.id()));

@@ -1,5 +1,7 @@
 package dev.rumor.services.registry;
 
+import java.util.Objects;
+import dev.rumor.api.ChangeLog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckDefinition;
@@ -53,6 +55,12 @@ public final class Registrations {
     /// The changes of a draft, by id.
     public Map<String, Optional<Registration>> changes() {
         return own;
+    }
+
+    /// Compares a draft with its base.
+    void reportChanges(ChangeLog log) {
+        Registrations before = Objects.requireNonNull(base);
+        own.forEach((id, after) -> ServiceChanges.compare(before.get(id), after, log));
     }
 
     public Optional<Registration> get(String id) {

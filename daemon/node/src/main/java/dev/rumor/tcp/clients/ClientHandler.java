@@ -116,7 +116,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private ClientIdentity identity = ClientIdentity.UNNAMED;
 
-    /// The session with this identity, for the reads of keys.
+    /// The session with this identity, for the reads of keys and the log of changes.
     private Session reader;
 
     /// Null unless the oldest read is a backup that has started.
@@ -247,7 +247,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private <A, R> void perform(Request.Call<A, R> call) {
-        CompletableFuture<R> result = call.start(session, user);
+        CompletableFuture<R> result = call.start(reader, user);
         largeQuery = call.isLarge() ? result : largeQuery;
         answer(call.id(), result, value -> new Reply.Result<>(call, value));
     }
@@ -332,7 +332,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void changeService(long id, Request.Service request, OrderedReply reply) {
         await(
-                services.apply(request.change()),
+                ServiceHandler.apply(request.change(), reader.services()),
                 result -> reply.complete(new Reply.Service(id, Boolean.TRUE.equals(result))),
                 failure -> reply.complete(failed(id, failure)));
     }

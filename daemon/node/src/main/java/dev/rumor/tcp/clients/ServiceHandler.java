@@ -24,8 +24,7 @@ final class ServiceHandler {
     }
 
     /// The result of a removal is whether the instance or the check existed. Other changes have no result.
-    CompletableFuture<?> apply(ServiceChange change) {
-        Services services = session.services();
+    static CompletableFuture<?> apply(ServiceChange change, Services services) {
         return switch (change) {
             case ServiceChange.Register register -> services.register(register.service());
             case ServiceChange.Deregister deregister -> services.deregister(deregister.id());

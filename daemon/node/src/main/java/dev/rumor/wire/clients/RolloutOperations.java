@@ -3,6 +3,7 @@ package dev.rumor.wire.clients;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.RolloutCall;
@@ -31,7 +32,7 @@ final class RolloutOperations {
     private static final int MAX_APPROVALS = 64;
     private static final int MAX_KEPT_KEYS = 1 << 18;
 
-    static final ClientOperation<RolloutCall, List<RolloutReport>> LIST = new ClientOperation<>(
+    static final ClientOperation<RolloutCall, List<RolloutDetails>> LIST = new ClientOperation<>(
             "rollout",
             "rollouts",
             Size.LARGE,
@@ -39,7 +40,7 @@ final class RolloutOperations {
             RolloutOperations::decode,
             (caller, _) -> caller.session().rollouts().list(),
             (reply, _, all) -> reply.getRolloutBuilder()
-                    .addAllIds(all.stream().map(RolloutReport::id).toList()),
+                    .addAllIds(all.stream().map(each -> each.report().id()).toList()),
             RolloutOperations::addLimits);
 
     static final ClientOperation<RolloutCall, DeployReport> DEPLOY = new ClientOperation<>(
@@ -52,7 +53,7 @@ final class RolloutOperations {
             (reply, _, report) -> reply.setRollout(DeployMapper.toProtobuf(report)),
             RolloutOperations::addLimits);
 
-    static final ClientOperation<RolloutCall, RolloutReport> CONTROL = new ClientOperation<>(
+    static final ClientOperation<RolloutCall, RolloutDetails> CONTROL = new ClientOperation<>(
             "rollout",
             "rollout",
             Size.LARGE,
@@ -99,13 +100,16 @@ final class RolloutOperations {
                 : rollouts.deploy(plan, call.uncheckedSyntax(), caller.user());
     }
 
-    private static CompletableFuture<RolloutReport> control(Caller caller, RolloutCall call) {
+    private static CompletableFuture<RolloutDetails> control(Caller caller, RolloutCall call) {
         Rollouts rollouts = caller.session().rollouts();
         String user = caller.user();
         return switch (call.action()) {
             case START -> {
                 DeployPlan plan = call.plan().orElseThrow();
-                yield rollouts.start(plan.rollout(), plan.services(), user);
+                CompletableFuture<RolloutReport> start = rollouts.start(plan.rollout(), plan.services(), user);
+CompletableFuture<RolloutDetails> result = start.thenApply(RolloutDetails::of);
+result.whenComplete((_, _) -> start.cancel(false)); // the client can leave during the planning
+yield result;
             }
             case STATUS, PROGRESS -> rollouts.status(call.rollout());
             case ABORT -> rollouts.abort(call.rollout(), user);

@@ -1,5 +1,6 @@
 package dev.rumor.wire.clients;
 
+import dev.rumor.client.RolloutDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Session;
@@ -112,8 +113,8 @@ class ReplyTest {
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
-                result(15, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())),
-                result(16, RolloutOperations.LIST, List.of(RolloutReport.of(rollout()))),
+                result(15, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))),
+                result(16, RolloutOperations.LIST, List.of(RolloutDetails.of(RolloutReport.of(rollout())))),
                 new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
                 new Reply.History(11, List.of(value, deleted)),
                 result(40, KeyOperations.HISTORY, historyPage(value)),
@@ -204,7 +205,7 @@ class ReplyTest {
     @Test
     void reportsAndUsersKeepAllTheirFields() throws IOException {
         RolloutReport report = report(Duration.ofSeconds(9));
-        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, report));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(report)));
 
         assertThat(DeployMapper.report(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(report);
@@ -292,7 +293,7 @@ class ReplyTest {
 
     @Test
     void aRolloutKeepsAllItsFields() throws IOException {
-        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutReport.of(rollout())));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
 
         assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(rollout());

@@ -35,9 +35,18 @@ public final class RolloutKeys {
         return definition(id) + "/approval/" + stage;
     }
 
+    public static boolean isApproval(String key) {
+        return key.startsWith(definition(idOf(key)) + "/approval/");
+    }
+
     /// The name, see [SystemKeys#of], below which entries move members of later stages into an earlier one.
     public static String substitutes(String id) {
         return NAME + id + "/substitute/";
+    }
+
+    /// The name below which entries note the requests that leave no other entry with their author.
+    public static String actions(String id, Enum<?> kind) {
+        return NAME + id + "/action/" + kind.name() + "/";
     }
 
     /// The writer of this key advances the rollout. The value is the number of tolerated members.

@@ -55,6 +55,9 @@ public final class RolloutEngine {
 
     static final int MAX_RUNNING = 16;
 
+    /// Beyond this number of notes of one kind, a member replaces its last one, so a script cannot fill the map.
+    static final int MAX_NOTED_ACTIONS = 32;
+
     /// For a client that cannot undo a rollout because it was deleted.
     public static final String REVERT_ADVICE =
             "'rumor revert --prefix PREFIX --to TIME' restores values from the history";
@@ -148,6 +151,13 @@ public final class RolloutEngine {
         return index.all().stream()
                 .sorted(Comparator.comparing(each -> each.entry.version(), Comparator.reverseOrder()))
                 .map(each -> writer.tally(each).progress())
+                .toList();
+    }
+
+    /// The entries of a rollout after its plan, the oldest first. Some of them are a [ClientAction].
+    public List<KeyEntry> steps(String id) {
+        return context.map().listSystem(RolloutKeys.NAME + id + "/").stream()
+                .sorted(Comparator.comparing(KeyEntry::version))
                 .toList();
     }
 
@@ -309,7 +319,7 @@ public final class RolloutEngine {
     /// @param by the author and the message of the request
     public Preparation abort(String id, Attributes by) {
         return ifRunning(id, rollout -> {
-            Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, describe("aborted", by));
+            Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, ClientAction.reasonOfAbort(by));
             return records.prepare(List.of(end), by);
         });
     }
@@ -333,7 +343,7 @@ public final class RolloutEngine {
             } else if (writer.isEnding(rollout) || !rollout.hasAllBases()) {
                 return invalid("this node has not applied all changes of the rollout " + id + " yet; try again");
             }
-            return records.prepare(tally.finalWrite(describe("promoted", by)), rollout.entry.attributes());
+            return records.prepare(tally.finalWrite(ClientAction.reasonOfPromotion(by)), rollout.entry.attributes());
         });
     }
 
@@ -369,6 +379,22 @@ public final class RolloutEngine {
         return records.prepare(drafts, by.message().isEmpty() ? by.withMessage("undo of the rollout " + id) : by);
     }
 
+    /// Notes the author of a resume or an undo. The note is a separate record, because a full log accepts an undo only
+    /// if it has nothing but deletions.
+    public Preparation note(String id, ClientAction.Kind kind, Attributes by) {
+        Origin origin = records.origin();
+        if (origin == null) {
+            return invalid("this node does not accept writes yet");
+        }
+        String name = RolloutKeys.actions(id, kind);
+        String prefix = SystemKeys.of(name + origin.name() + "/");
+        int number = Math.min(context.map().listSystem(name).size() + 1, MAX_NOTED_ACTIONS);
+        while (number < MAX_NOTED_ACTIONS && (records.isWriting(prefix + number) || context.map().find(prefix + number) != null)) {
+            number++;
+        }
+        return records.prepare(List.of(Draft.put(prefix + number, new byte[0])), by);
+    }
+
     /// Names the rollout that has written the current values, such as the first attempt of a retried job.
     private String undoAdvice(Rollout refused) {
         Set<String> keys = new TreeSet<>(refused.definition.requestedKeys());
@@ -400,14 +426,6 @@ public final class RolloutEngine {
             return invalid("this node does not know the rollout " + id);
         }
         return rollout.isRunning() ? request.apply(rollout) : invalid("the rollout " + id + " has already ended");
-    }
-
-    private static String describe(String action, Attributes by) {
-        return action
-                + by.author()
-                        .map(author -> " by " + author.name() + (author.isVerified() ? "" : " (unverified)"))
-                        .orElse("")
-                + (by.message().isEmpty() ? "" : ": " + by.message());
     }
 
     private static Preparation invalid(String reason) {

@@ -269,6 +269,35 @@ class RolloutEngineTest {
     }
 
     @Test
+    void concurrent_actions_all_remain_and_their_number_is_limited() {
+        start("1,all");
+        cluster.cut(third);
+        Preparation first = third.engine().note("r", ClientAction.Kind.RESUME, BY);
+        Preparation next = third.engine().note("r", ClientAction.Kind.RESUME, BY);
+        List.of(first, next).forEach(third::submit);
+        for (int k = 0; k < RolloutEngine.MAX_NOTED_ACTIONS + 5; k++) {
+            starter.submit(starter.engine().note("r", ClientAction.Kind.RESUME, BY));
+        }
+        cluster.heal();
+
+        assertThat(actions()).hasSize(RolloutEngine.MAX_NOTED_ACTIONS + 2).containsOnly(new ClientAction(ClientAction.Kind.RESUME, BY.author()));
+    }
+
+    @Test
+    void a_promotion_has_its_own_author() {
+        start("1,all");
+        Attributes by = BY.withAuthor(new Attributes.Author("manager", true));
+        third.submit(third.engine().promote("r", by));
+        cluster.run(1);
+
+        assertThat(actions()).containsExactly(new ClientAction(ClientAction.Kind.PROMOTE, by.author()));
+    }
+
+    private List<ClientAction> actions() {
+        return second.engine().steps("r").stream().flatMap(each -> ClientAction.of(each.key(), each.value(), each.attributes()).stream()).toList();
+    }
+
+    @Test
     void two_advancers_can_both_finish() {
         start("1,3");
         cluster.cut(starter);
