@@ -63,14 +63,12 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
     }
 
     RolloutReport resume(String id, int tolerated) {
-        return report(
-                new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""));
+        return report(new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""));
     }
 
     RolloutReport undo(String id, String message) {
         Arguments.required(message, "message");
-        return report(
-                new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message));
+        return report(new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message));
     }
 
     RolloutReport call(Action action, String id) {
@@ -118,8 +116,11 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
                 Thread.currentThread().interrupt();
                 throw RumorException.failed("interrupted while waiting for the rollout " + id);
             }
-            RolloutDetails next = details(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
-            if (next.hasChangedSince(last) || next.report().remaining().toSeconds() != last.report().remaining().toSeconds()) {
+            RolloutDetails next =
+                    details(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
+            if (next.hasChangedSince(last)
+                    || next.report().remaining().toSeconds()
+                            != last.report().remaining().toSeconds()) {
                 progress.accept(next);
             }
             last = next;

@@ -522,8 +522,17 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Returns one page of the writes that the daemon has of a key or a prefix, the newest first.
     public HistoryPage readHistory(HistoryQuery query) {
-        ClientRequest.Builder request =
-                ClientRequest.newBuilder().setHistory(HistoryMapper.toProtobuf(Arguments.required(query, "query")));
+        return readHistory(query, HistoryFilter.NONE);
+    }
+
+    /// Like [#readHistory(HistoryQuery)], with only the writes that match. Use the same filter for all pages.
+    public HistoryPage readHistory(HistoryQuery query, HistoryFilter filter) {
+        Arguments.required(query, "query");
+        return Arguments.required(filter, "filter").read(query.page(), page -> readPage(query.page(page), filter));
+    }
+
+    private HistoryPage readPage(HistoryQuery query, HistoryFilter filter) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setHistory(HistoryMapper.toProtobuf(query, filter));
         return HistoryMapper.fromProtobuf(
                 historyRequest(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
     }
@@ -818,7 +827,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// with [RolloutReport#hasSucceeded].
     public RolloutReport awaitRolloutReport(String id, Consumer<? super RolloutReport> progress) {
         Arguments.required(progress, "progress");
-        return awaitRolloutDetails(id, details -> progress.accept(details.report())).report();
+        return awaitRolloutDetails(id, details -> progress.accept(details.report()))
+                .report();
     }
 
     /// Like [#awaitRolloutReport], with the actions of clients.

@@ -1,9 +1,9 @@
 package dev.rumor.daemon;
 
 import dev.rumor.api.Principal;
-import dev.rumor.client.text.TerminalText;
 import dev.rumor.api.Services;
 import dev.rumor.client.Address;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.consul.agent.AgentHost;
 import dev.rumor.dns.DnsServer;
@@ -104,8 +104,10 @@ final class FrontEnds implements AutoCloseable {
 
     private AgentHost agentHost(Rumor rumor) {
         Consumer<Principal> stop = client -> {
-String name = config.isSecured() ? "'" + TerminalText.escape(client.rights().name()) + "' at " : "";
-log.info("stopping, as requested through the Consul API by client {}{}", name, client.address());
+            String name = config.isSecured()
+                    ? "'" + TerminalText.escape(client.rights().name()) + "' at "
+                    : "";
+            log.info("stopping, as requested through the Consul API by client {}{}", name, client.address());
             rumor.host().setHostStopping();
             Thread.startVirtualThread(rumor::close);
         };

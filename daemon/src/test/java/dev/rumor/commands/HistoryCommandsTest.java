@@ -95,6 +95,17 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void aFilterSelectsAmongAllKeys() {
+        Instant since = mark("filtered/a").plusMillis(1);
+        run(0, "set filtered/a new");
+
+        assertThat(run(0, "history --all --limit 2")).contains("filtered/a", "  old\n", "  new\n");
+        assertThat(run(0, "history --since " + since)).hasLineCount(2).contains("filtered/a", "  new\n");
+        assertThat(run(0, "history filtered/a --diff --since " + since)).contains("old");
+        assertThat(run(0, "history filtered/a --author someone-else")).contains("no write that matches");
+    }
+
+    @Test
     void aDiffOmitsTheLinesBetweenTwoEdits() {
         run(0, "set far one\ntwo\nthree");
         run(0, "set far 1\ntwo\nthree\nfour");
@@ -201,6 +212,11 @@ class HistoryCommandsTest {
     @CsvSource({
         "2, history, either KEY or --prefix",
         "2, history a --limit 0, 1 or more",
+        "2, history a --all, either KEY or --prefix",
+        "2, history --since soon, is not a time",
+        "2, history --author=, must not be empty",
+        "2, history a --purge --yes --since 1h, --purge excludes",
+        "5, history mistyped --since 1h, no history",
         "2, history --prefix a --purge --yes, --purge excludes",
         "5, history mistyped --purge --yes, nothing was purged",
         "5, history folder/, use --prefix",

@@ -1,14 +1,13 @@
 package dev.rumor.commands;
 
-import dev.rumor.client.KeyChange;
-import java.util.List;
-import dev.rumor.client.RolloutPlan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -238,7 +238,9 @@ class RolloutCommandsTest {
 
     @Test
     void theCommandsShowWhoHasControlledARollout() {
-        String id = client.startRollout(RolloutPlan.of(List.of(KeyChange.set("audited", new byte[1]))).soak(Duration.ofHours(1))).id();
+        String id = client.startRollout(RolloutPlan.of(List.of(KeyChange.set("audited", new byte[1])))
+                        .soak(Duration.ofHours(1)))
+                .id();
         assertThat(run(0, "rollout promote --json " + id)).contains("\"actions\":[{\"action\":\"promote\"");
         run(0, "rollout undo " + id);
 
@@ -246,6 +248,7 @@ class RolloutCommandsTest {
         for (String command : List.of("list", "status " + id, "status --follow " + id)) {
             assertThat(run(0, "rollout " + command + " --json")).contains("{\"action\":\"undo\"");
         }
-        assertThat(client.rolloutDetails(id).actions()).isEqualTo(node.rolloutDetails(id).actions());
+        assertThat(client.rolloutDetails(id).actions())
+                .isEqualTo(node.rolloutDetails(id).actions());
     }
 }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
@@ -221,5 +222,30 @@ class HistoryContractTest {
         assertFails(ErrorCode.DENIED, () -> app.revert(Revert.ofKey("shown/a"), ""));
         assertFails(ErrorCode.DENIED, () -> app.plan(Revert.ofPrefix("", Instant.EPOCH), true));
         assertFails(ErrorCode.DENIED, () -> app.purge("own/a"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFilterAppliesBeforeTheLimit(Kind kind) {
+        String key = "own/filtered-" + kind;
+        HistoryFrontEnd app = open(Kind.HTTP, "app");
+        HistoryFrontEnd history = open(kind, "ops");
+        set(app, key, "early");
+        Instant early = node.rumor().get(key).orElseThrow().time();
+        await().until(() -> System.currentTimeMillis() > early.toEpochMilli());
+        set(app, key, "1");
+        HistoryFilter filter = HistoryFilter.NONE
+                .author("app")
+                .since(node.rumor().get(key).orElseThrow().time());
+        set(app, key, "2", "3");
+        set(history, key, "other");
+        HistoryQuery query = HistoryQuery.ofPrefix("").limit(2);
+
+        JsonNode first = history.read(query, filter);
+        JsonNode last = history.read(query.page(first.get("next").asString()), filter);
+
+        assertThat(first.findValuesAsString("value")).containsExactly("3", "2");
+        assertThat(last.findValuesAsString("value")).containsExactly("1");
+        assertThat(last.has("next")).isFalse();
     }
 }

@@ -3,6 +3,7 @@ package dev.rumor.contract;
 import static dev.rumor.contract.HttpFrontEnd.encode;
 import static dev.rumor.http.api.HttpTestClient.json;
 
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
@@ -20,7 +21,11 @@ interface HistoryFrontEnd {
 
     void write(KeyChange change, String message);
 
-    JsonNode read(HistoryQuery query);
+    JsonNode read(HistoryQuery query, HistoryFilter filter);
+
+    default JsonNode read(HistoryQuery query) {
+        return read(query, HistoryFilter.NONE);
+    }
 
     JsonNode plan(Revert revert, boolean skipUnknown);
 
@@ -43,8 +48,8 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query) {
-            return json(HistoryJson.page(client.readHistory(query)).toString());
+        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
+            return json(HistoryJson.page(client.readHistory(query, filter)).toString());
         }
 
         @Override
@@ -73,8 +78,8 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query) {
-            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query)::join))
+        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
+            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query, filter)::join))
                     .toString());
         }
 
@@ -120,8 +125,10 @@ interface HistoryFrontEnd {
         }
 
         @Override
-        public JsonNode read(HistoryQuery query) {
-            String page = "limit=" + query.limit() + "&page=" + encode(query.page());
+        public JsonNode read(HistoryQuery query, HistoryFilter filter) {
+            String page = "limit=" + query.limit() + "&page=" + encode(query.page())
+                    + (filter.equals(HistoryFilter.NONE) ? "" : "&since=" + filter.since())
+                    + filter.author().map(name -> "&author=" + encode(name)).orElse("");
             return send("GET", "history" + select(query.key(), query.isPrefix()) + page, null);
         }
 

@@ -1,29 +1,6 @@
 package dev.rumor.contract;
 
-import org.junit.jupiter.api.AutoClose;
-import java.util.stream.Collectors;
-import dev.rumor.client.ClientIdentity;
-import dev.rumor.node.TestNodes;
-import dev.rumor.node.TestTimeout;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.LoggerFactory;
-import java.util.HashMap;
-import dev.rumor.daemon.DaemonNode;
-import dev.rumor.client.ConnectOptions;
-import dev.rumor.program.ProgramSettings;
-import dev.rumor.client.security.Token;
-import java.util.Map;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.api.io.TempDir;
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.node.Rumor;
-import dev.rumor.client.RumorClient;
-import dev.rumor.host.NodeObserver;
-import java.io.IOException;
 import static dev.rumor.http.api.HttpTestClient.json;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -32,10 +9,31 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.daemon.DaemonNode;
+import dev.rumor.host.NodeObserver;
+import dev.rumor.node.TestNodes;
+import dev.rumor.node.TestTimeout;
+import dev.rumor.program.ProgramSettings;
+import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /// The lines of `log-changes`, and the actions of rollouts.
 class WhoDidWhatTest {
@@ -104,15 +102,18 @@ class WhoDidWhatTest {
     @Test
     void theLogNamesTheTokenThatChangesAnExternalNode(@TempDir Path directory) throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        Token token = Token.generate("cleanup", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+        Token token = Token.generate(
+                "cleanup", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
         Path access = Files.write(
-                directory.resolve("access"), List.of("cleanup register ledger external *", "cleanup token " + token.id()));
+                directory.resolve("access"),
+                List.of("cleanup register ledger external *", "cleanup token " + token.id()));
         start(Map.of("secret-file", secret.toString(), "access-file", access.toString()), token.bearer());
 
         putTwice("catalog/register", LEDGER.formatted("127.0.0.8", "passing"));
         putTwice("catalog/register", LEDGER.formatted("127.0.0.8", "critical"));
         putTwice("catalog/register", LEDGER.formatted("127.0.0.9", "critical"));
-        String refused = LEDGER.formatted("127.0.0.7", "passing").replace("\"ping\"", "\"ping\", \"ServiceID\": \"no\"");
+        String refused =
+                LEDGER.formatted("127.0.0.7", "passing").replace("\"ping\"", "\"ping\", \"ServiceID\": \"no\"");
         assertThatThrownBy(() -> putTwice("catalog/register", refused));
         putTwice("catalog/deregister", "{\"Node\": \"db\"}");
 
@@ -163,7 +164,7 @@ class WhoDidWhatTest {
             others.start("other", node.rumor());
             await().until(() -> TestNodes.seesCompleteCluster(node.rumor(), 2));
             client.maintenance("", true, "");
-            
+
             client.evict("other", true);
             client.leave(TestTimeout.LIMIT);
         }
@@ -182,7 +183,9 @@ class WhoDidWhatTest {
     private String startRollout(String path, String options) {
         String plan = "{\"changes\": [{\"key\": \"k\", \"value\": \"secret\"}], " + options + "}";
         JsonNode started = json(send(http, "POST", path + "?author=ci", plan));
-        return (started.has("rollout") ? started.get("rollout") : started).get("id").asString();
+        return (started.has("rollout") ? started.get("rollout") : started)
+                .get("id")
+                .asString();
     }
 
     /// @param requests each is an action and its author, which may be empty
@@ -192,11 +195,13 @@ class WhoDidWhatTest {
             String[] parts = request.split(" ", 2);
             String path = "rollouts/" + id + "/" + parts[0] + "?author=" + HttpFrontEnd.encode(parts[1]);
             assertThat(json(send(http, "POST", path, "")).path("actions")).hasSize(expected.size());
-            expected.add(parts[0] + "-rollout" + (parts[1].isEmpty() ? "" : " author=\"" + parts[1] + "\" verified=false"));
+            expected.add(
+                    parts[0] + "-rollout" + (parts[1].isEmpty() ? "" : " author=\"" + parts[1] + "\" verified=false"));
         }
         assertThat(http.object(http.request("rollouts/" + id)).get("actions"))
                 .noneMatch(each -> each.get("verified").asBoolean())
-                .map(each -> each.get("action").asString() + " " + each.path("author").asString(""))
+                .map(each -> each.get("action").asString() + " "
+                        + each.path("author").asString(""))
                 .containsExactly(requests);
         await().untilAsserted(() -> assertThat(lines)
                 .noneMatch(line -> line.contains("secret"))
@@ -208,14 +213,13 @@ class WhoDidWhatTest {
     @Test
     void aRolloutAndTheLogNameTheAuthorOfEachAction() throws IOException {
         start(Map.of(), "");
-        assertRecorded(startRollout("rollouts", "\"soak\": \"1h\""), "resume ada", "resume bob", "resume ", "abort eve");
+        assertRecorded(
+                startRollout("rollouts", "\"soak\": \"1h\""), "resume ada", "resume bob", "resume ", "abort eve");
         assertRecorded(startRollout("rollouts", "\"soak\": \"1h\""), "promote ada (unverified): x", "undo bob");
         assertRecorded(startRollout("rollouts", "\"soak\": \"1h\""), "promote ", "undo ");
 
-        String id = startRollout("deployments", "\"soak\": \"0s\", \"approve_after\": [1], \"allow_untested\": true");
+        String id = startRollout("deployments", "\"soak\": \"1ms\", \"approve_after\": [1], \"allow_untested\": true");
         await().until(() -> node.rumor().rolloutReport(id).awaitsApproval());
         assertRecorded(id, "approve manager");
     }
-
-
 }

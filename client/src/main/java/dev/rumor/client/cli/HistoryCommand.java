@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -21,11 +22,15 @@ import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.PastTime;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +54,9 @@ final class HistoryCommand implements Callable<Integer> {
 
     private @Nullable String key;
     private @Nullable String prefix;
+    private boolean all;
+    private @Nullable Instant since;
+    private @Nullable String author;
     private long limit = Long.MAX_VALUE;
     private boolean diff;
     private boolean purge;
@@ -70,6 +78,15 @@ final class HistoryCommand implements Callable<Integer> {
                         CommandBuilder.named("--prefix", "PREFIX", "Print all keys that begin with this text."),
                         text -> text,
                         text -> prefix = text)
+                .flag("--all", "Print all keys. This is the default with --since or --author.", on -> all = on)
+                .option(
+                        CommandBuilder.named("--since", "TIME", "Print only the writes since this time: 10m, 14:30."),
+                        text -> PastTime.parse(text, ZonedDateTime.now()),
+                        time -> since = time)
+                .option(
+                        CommandBuilder.named("--author", "NAME", "Print only the writes of this author."),
+                        text -> text,
+                        text -> author = text)
                 .option(
                         CommandBuilder.named("--limit", "N", "Print only the newest N writes."),
                         HistoryCommand::parseLimit,
@@ -103,15 +120,19 @@ final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Wait wait = waitOptions.toWait(command.spec());
-        require((key == null) != (prefix == null), "history needs either KEY or --prefix");
+        int selections = (key == null ? 0 : 1) + (prefix == null ? 0 : 1) + (all ? 1 : 0);
+        require(
+                selections == 1 || selections == 0 && hasFilter(),
+                "history needs either KEY or --prefix, or --all for all keys");
+        require(!"".equals(author), "--author must not be empty");
         require(!diff || !json, "--diff and --json cannot be combined");
         require(purge || !yes && wait.isLocal(), "--yes and --wait need --purge");
         require(purge || !deleteBroadcasts, "--delete-broadcasts needs --purge");
         require(
-                !purge || key != null && !diff && limit == Long.MAX_VALUE,
-                "--purge excludes --prefix, --diff and --limit");
+                !purge || key != null && !diff && limit == Long.MAX_VALUE && !hasFilter(),
+                "--purge excludes --prefix, --all, --since, --author, --diff and --limit");
         HistoryQuery query =
-                key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNull(prefix));
+                key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNullElse(prefix, ""));
         if (purge && !yes) {
             require(stdio.isInteractive(), "not a terminal; use --yes to confirm");
             String others = deleteBroadcasts ? ", and the retained broadcasts before them," : "";
@@ -128,6 +149,10 @@ final class HistoryCommand implements Callable<Integer> {
         }
     }
 
+    private boolean hasFilter() {
+        return since != null || author != null;
+    }
+
     private void require(boolean condition, String problem) {
         if (!condition) {
             throw new ParameterException(command.spec().commandLine(), problem);
@@ -135,7 +160,9 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private int print(RumorClient client, HistoryQuery query) {
-        HistoryReader entries = new HistoryReader(client, query);
+        HistoryFilter filter =
+                new HistoryFilter(Objects.requireNonNullElse(since, Instant.EPOCH), Optional.ofNullable(author));
+        HistoryReader entries = new HistoryReader(client, query, filter);
         if (!query.isPrefix()) {
             client.getWithAttributes(query.key(), "", Duration.ZERO)
                     .map(AttributedValue::attributes)
@@ -143,17 +170,25 @@ final class HistoryCommand implements Callable<Integer> {
                     .ifPresent(staged -> stdio.printError("this node shows a value of the rollout " + staged.rollout()
                             + ", but the history has only stable values"));
         }
-        if (!entries.hasNext()) {
-            boolean isFolder = !query.isPrefix() && query.key().endsWith("/");
-            stdio.printError("this node has no history of '" + query.key() + "'"
-                    + (isFolder ? "; for the keys below it, use --prefix" : ""));
-            if (!query.isPrefix() && entries.begins().isEmpty()) {
-                return ExitCode.NOT_FOUND.number();
-            }
+        if (!entries.hasNext() && !explainEmptyResult(client, query)) {
+            return ExitCode.NOT_FOUND.number();
         }
         printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix(), hide.values()), client);
         entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
         return ExitCode.DONE.number();
+    }
+
+    /// Returns false if the key was never written.
+    private boolean explainEmptyResult(RumorClient client, HistoryQuery query) {
+        HistoryPage unfiltered = client.readHistory(query.limit(1));
+        if (hasFilter() && !unfiltered.entries().isEmpty()) {
+            stdio.printError("this node has no write that matches the filter");
+            return true;
+        }
+        boolean isFolder = !query.isPrefix() && query.key().endsWith("/");
+        stdio.printError("this node has no history" + (query.key().isEmpty() ? "" : " of '" + query.key() + "'")
+                + (isFolder ? "; for the keys below it, use --prefix" : ""));
+        return query.isPrefix() || !unfiltered.isComplete();
     }
 
     private void printEntries(HistoryReader entries, HistoryPrinter printer, RumorClient client) {

@@ -1,13 +1,13 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.Author;
-import dev.rumor.client.RolloutAction;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutAction;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.Coverage;
 import dev.rumor.client.RolloutReport.Role;
@@ -128,7 +128,9 @@ public final class DeployMapper {
     public static RolloutInfo toProtobuf(RolloutDetails details, boolean hasChanges) {
         RolloutInfo.Builder info = toProtobuf(details.report(), hasChanges).toBuilder();
         for (RolloutAction each : details.actions()) {
-            RolloutInfo.Action.Builder action = info.addActionsBuilder().setAction(each.kind().label()).setTimeMs(each.time().toEpochMilli());
+            RolloutInfo.Action.Builder action = info.addActionsBuilder()
+                    .setAction(each.kind().label())
+                    .setTimeMs(each.time().toEpochMilli());
             each.author().ifPresent(author -> action.setAuthor(author.name()).setVerified(author.isVerified()));
         }
         return info.build();
@@ -136,12 +138,15 @@ public final class DeployMapper {
 
     /// Like [#report].
     public static RolloutDetails details(RolloutInfo info, List<KeyChange> knownChanges) {
-        return new RolloutDetails(report(info, knownChanges), info.getActionsList().stream().flatMap(DeployMapper::action).toList());
+        return new RolloutDetails(
+                report(info, knownChanges),
+                info.getActionsList().stream().flatMap(DeployMapper::action).toList());
     }
 
     /// Empty for an action of a later release.
     private static Stream<RolloutAction> action(RolloutInfo.Action info) {
-        Optional<Author> author = info.hasAuthor() ? Optional.of(new Author(info.getAuthor(), info.getVerified())) : Optional.empty();
+        Optional<Author> author =
+                info.hasAuthor() ? Optional.of(new Author(info.getAuthor(), info.getVerified())) : Optional.empty();
         return Stream.of(RolloutAction.Kind.values())
                 .filter(kind -> kind.label().equals(info.getAction()))
                 .map(kind -> new RolloutAction(kind, author, Instant.ofEpochMilli(info.getTimeMs())));

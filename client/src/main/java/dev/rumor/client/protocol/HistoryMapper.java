@@ -2,6 +2,7 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.Author;
 import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -32,17 +33,25 @@ public final class HistoryMapper {
 
     private HistoryMapper() {}
 
-    public static HistoryRequest toProtobuf(HistoryQuery query) {
+    public static HistoryRequest toProtobuf(HistoryQuery query, HistoryFilter filter) {
         return HistoryRequest.newBuilder()
                 .setKey(query.key())
                 .setPrefix(query.isPrefix())
                 .setLimit(query.limit())
                 .setPage(query.page())
+                .setSinceMs(filter.since().toEpochMilli())
+                .setAuthor(filter.author().orElse(""))
                 .build();
     }
 
     public static HistoryQuery fromProtobuf(HistoryRequest request) {
         return new HistoryQuery(request.getKey(), request.getPrefix(), request.getLimit(), request.getPage());
+    }
+
+    public static HistoryFilter filter(HistoryRequest request) {
+        return new HistoryFilter(
+                Instant.ofEpochMilli(request.getSinceMs()),
+                Optional.of(request.getAuthor()).filter(name -> !name.isEmpty()));
     }
 
     public static HistoryReply toProtobuf(HistoryPage page) {

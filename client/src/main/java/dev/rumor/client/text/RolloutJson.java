@@ -1,13 +1,13 @@
 package dev.rumor.client.text;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.Author;
-import dev.rumor.client.RolloutAction;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutAction;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
@@ -76,7 +76,10 @@ public final class RolloutJson {
                 .put("waiting_for", report.waitingFor())
                 .put("awaits_approval", report.awaitsApproval())
                 .put("remaining_ms", report.remaining().toMillis())
-                .put("actions", details.actions().stream().map(RolloutJson::action).toList()).put("deployment", report.deployment().isPresent());
+                .put(
+                        "actions",
+                        details.actions().stream().map(RolloutJson::action).toList())
+                .put("deployment", report.deployment().isPresent());
         report.deployment()
                 .ifPresent(deployment -> json.put("deadline", Timestamps.format(deployment.deadline()))
                         .put("allow_untested", deployment.allowsUntested())

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Purged;
@@ -16,7 +17,7 @@ public interface History {
     /// Needs the rights of [Session#get] or [Session#list]. A page has one entry, or at most about 512 KiB.
     ///
     /// @param after see [Session#get]
-    CompletableFuture<HistoryPage> read(HistoryQuery query, String after);
+    CompletableFuture<HistoryPage> read(HistoryQuery query, HistoryFilter filter, String after);
 
     /// Changes nothing. Fails with `NOT_KNOWN` if the history does not reach back far enough.
     ///

@@ -1,9 +1,9 @@
 package dev.rumor.api;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import java.util.List;

@@ -2,19 +2,19 @@ package dev.rumor.history;
 
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.security.AccessStatement;
-import dev.rumor.state.entry.RolloutKeys;
-import java.util.Locale;
-import dev.rumor.state.rollout.ClientAction;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.history.Revision;
+import dev.rumor.state.rollout.ClientAction;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
 
@@ -42,8 +42,7 @@ public final class ChangeLines {
                 .author()
                 .map(each -> author(each.name(), each.isVerified()))
                 .orElse("");
-        String end = " id=" + applied.id() + author
-                + fields("message", attributes.message());
+        String end = " id=" + applied.id() + author + fields("message", attributes.message());
         for (Change change : applied.record().changes()) {
             String action = change.value() == null ? "delete" : "set";
             if (SystemKeys.isRule(change.key())) {
@@ -69,7 +68,9 @@ public final class ChangeLines {
         } else if (value != null) {
             ClientAction.of(change.key(), value, applied.record().attributes()).ifPresent(action -> {
                 String verb = action.kind().name().toLowerCase(Locale.ROOT);
-                String author = action.author().map(each -> author(each.name(), each.isVerified())).orElse("");
+                String author = action.author()
+                        .map(each -> author(each.name(), each.isVerified()))
+                        .orElse("");
                 log.info("change: {}-rollout rollout={} id={}{}", verb, rollout, applied.id(), author);
             });
         }

@@ -3,8 +3,10 @@ package dev.rumor.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.Author;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -56,15 +58,17 @@ public final class HistoryPager {
             Revision revision, boolean followsGap, @Nullable Revision next, boolean isRevert) {}
 
     private final HistoryQuery query;
+    private final HistoryFilter filter;
     private final Place after;
 
     /// @throws NodeException if the query is invalid
-    public HistoryPager(HistoryQuery query) {
+    public HistoryPager(HistoryQuery query, HistoryFilter filter) {
         if (query.limit() < 1 || query.limit() > HistoryQuery.MAX_LIMIT) {
             throw new NodeException(
                     ErrorCode.INVALID, "the limit must be 1 to " + HistoryQuery.MAX_LIMIT + ", not " + query.limit());
         }
         this.query = query;
+        this.filter = filter;
         this.after = query.page().isEmpty() ? new Place(Long.MAX_VALUE, "") : Place.parse(query.page());
     }
 
@@ -92,7 +96,9 @@ public final class HistoryPager {
         return new HistoryPage(
                 entries,
                 entries.size() < newest.size() ? last.encode() : "",
-                begins == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(begins)));
+                begins == 0 || Instant.ofEpochMilli(begins).isBefore(filter.since())
+                        ? Optional.empty()
+                        : Optional.of(Instant.ofEpochMilli(begins)));
     }
 
     /// Keeps one more than the limit, which shows that another page follows.
@@ -106,7 +112,8 @@ public final class HistoryPager {
                 continue;
             }
             Place place = new Place(order, key.key());
-            if (Place.ORDER.compare(place, after) > 0) {
+            if (Place.ORDER.compare(place, after) > 0
+                    && filter.matches(Instant.ofEpochMilli(each.millis()), author(each))) {
                 Revision next = k + 1 < key.all().size() ? key.all().get(k + 1) : null;
                 newest.put(place, new Found(each, key.unknownBefore(k) > 0, next, isCurrentRevert(key.entry(), each)));
                 if (isFull) {
@@ -121,6 +128,10 @@ public final class HistoryPager {
         return current != null
                 && current.version().isSameWrite(write.version())
                 && current.attributes().isRevert();
+    }
+
+    private static Optional<Author> author(Revision write) {
+        return new Authorship(write.author(), "").author();
     }
 
     static RecordId id(Revision write) {
@@ -145,7 +156,7 @@ public final class HistoryPager {
                         .withFlags(write.flags())
                         .withRevert(found.isRevert())
                         .withLate(write.isLate()),
-                new Authorship(write.author(), "").author(),
+                author(write),
                 write.message(),
                 found.followsGap(),
                 found.next() != null && write.isLostTo(found.next()));

@@ -1,15 +1,16 @@
 package dev.rumor.history;
 
 import dev.rumor.api.ChangeLog;
-import org.slf4j.Logger;
-import java.util.Set;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.api.NodeException;
-import org.jspecify.annotations.Nullable;
 import dev.rumor.client.Author;
+import dev.rumor.client.ErrorCode;
 import java.util.LinkedHashSet;
 /// Logs the changes of a request whose record has no author, so that only this node knows the client. Any thread can
 /// call the methods.
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
 public final class RequestChanges implements ChangeLog {
 
     private final Logger log;

@@ -245,7 +245,8 @@ public final class NodeSettings {
             .withComputedDefault("64MiB; with --ephemeral, at most 1/64 of the heap"));
 
     public static final Setting<Boolean> LOG_CHANGES = KEYS.add(Setting.flag(
-            "log-changes", "Log each change of keys, rules, rollouts, services and members with its client, but no values."));
+            "log-changes",
+            "Log each change of keys, rules, rollouts, services and members with its client, but no values."));
 
     // --- gossip
 

@@ -1,6 +1,5 @@
 package dev.rumor.node;
 
-import dev.rumor.client.RolloutDetails;
 import static java.util.Objects.requireNonNull;
 
 import dev.rumor.api.Callbacks;
@@ -19,6 +18,7 @@ import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -40,6 +40,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Reverted;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
@@ -331,7 +332,13 @@ public final class Rumor implements AutoCloseable {
 
     /// Returns the writes of a key or a prefix, the newest first.
     public CompletableFuture<HistoryPage> readHistory(HistoryQuery query) {
-        return forApplication(session.history().read(requireNonNull(query, "query"), ""));
+        return readHistory(query, HistoryFilter.NONE);
+    }
+
+    /// Like [#readHistory(HistoryQuery)], with only the writes that match. Use the same filter for all pages.
+    public CompletableFuture<HistoryPage> readHistory(HistoryQuery query, HistoryFilter filter) {
+        return forApplication(
+                session.history().read(requireNonNull(query, "query"), requireNonNull(filter, "filter"), ""));
     }
 
     /// Returns the changes of a revert without making them.
@@ -387,7 +394,9 @@ public final class Rumor implements AutoCloseable {
     /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
     /// ```
     public CompletableFuture<RolloutStatus> startRollout(RolloutPlan plan) {
-        return forApplication(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()).thenApply(RolloutReport::status));
+        return forApplication(session.rollouts()
+                .start(requireNonNull(plan, "plan"), note("").user())
+                .thenApply(RolloutReport::status));
     }
 
     /// @throws RumorException if the node does not know this rollout
@@ -427,7 +436,8 @@ public final class Rumor implements AutoCloseable {
         return statusOf(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
     }
 
-    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutDetails> details) { return forApplication(details.thenApply(RolloutDetails::status));
+    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutDetails> details) {
+        return forApplication(details.thenApply(RolloutDetails::status));
     }
 
     /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
@@ -463,14 +473,17 @@ public final class Rumor implements AutoCloseable {
 
     /// Continues a deployment that waits for an approval.
     public CompletableFuture<RolloutReport> approveRollout(String id) {
-        return forApplication(session.rollouts().approve(requireNonNull(id, "id"), note("").user()).thenApply(RolloutDetails::report));
+        return forApplication(session.rollouts()
+                .approve(requireNonNull(id, "id"), note("").user())
+                .thenApply(RolloutDetails::report));
     }
 
     /// Writes the values that a completed rollout has replaced, unless one of its keys has changed since.
     ///
     /// @param message for the history; may be empty
     public CompletableFuture<RolloutReport> undoRollout(String id, String message) {
-        return forApplication(session.rollouts().undo(requireNonNull(id, "id"), note(message)).thenApply(RolloutDetails::report));
+        return forApplication(
+                session.rollouts().undo(requireNonNull(id, "id"), note(message)).thenApply(RolloutDetails::report));
     }
 
     /// Like [#rollout], with the tests of the keys and the next steps.

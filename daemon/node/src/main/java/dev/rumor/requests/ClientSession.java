@@ -1,8 +1,5 @@
 package dev.rumor.requests;
 
-import org.slf4j.helpers.NOPLogger;
-import dev.rumor.client.Author;
-import dev.rumor.history.RequestChanges;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
@@ -19,6 +16,7 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.Author;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -36,6 +34,7 @@ import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Rights;
+import dev.rumor.history.RequestChanges;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.records.LogReader;
@@ -52,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.helpers.NOPLogger;
 
 /// Passes each request of a client to the class that is responsible for it.
 sealed class ClientSession implements Session permits ApplicationSession {
@@ -59,7 +59,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
     final NodeRequests parts;
     final KeyRequests keys;
     final RecordRequests records;
-    
+
     private final Duration maxWait;
     private final boolean usesSuffixes;
 
@@ -73,7 +73,6 @@ sealed class ClientSession implements Session permits ApplicationSession {
         this.keys = new KeyRequests(parts, client, maxWait, mode);
         this.usesSuffixes = usesSuffixes;
         this.records = new RecordRequests(parts, client);
-        
     }
 
     private MemberRequests members() {
@@ -82,7 +81,10 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     /// For one request.
     RequestChanges newChanges() {
-        return new RequestChanges(parts.logsChanges() ? parts.log() : NOPLogger.NOP_LOGGER, new Author(keys.clientName(), keys.isVerified()), keys.client().address());
+        return new RequestChanges(
+                parts.logsChanges() ? parts.log() : NOPLogger.NOP_LOGGER,
+                new Author(keys.clientName(), keys.isVerified()),
+                keys.client().address());
     }
 
     /// @param request may throw a [dev.rumor.api.NodeException]

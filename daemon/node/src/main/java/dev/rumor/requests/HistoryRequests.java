@@ -6,6 +6,7 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
@@ -53,13 +54,13 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<HistoryPage> read(HistoryQuery query, String after) {
+    public CompletableFuture<HistoryPage> read(HistoryQuery query, HistoryFilter filter, String after) {
         String key = query.key();
         Runnable check = () ->
                 Checks.allow(query.isPrefix() ? rights().watchDenial(key) : rights().denial(Rights.Action.GET, key));
         return query(key, query.isPrefix(), after, check, view -> {
             Rights rights = rights();
-            return new HistoryPager(query).read(view, each -> rights.allows(Rights.Action.GET, each));
+            return new HistoryPager(query, filter).read(view, each -> rights.allows(Rights.Action.GET, each));
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.requests;
 
-import dev.rumor.history.RequestChanges;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Evicted;
@@ -8,6 +7,7 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
+import dev.rumor.history.RequestChanges;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Event;
@@ -30,9 +30,13 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
 
     void leave(Duration within, Answer<String> answer) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
-        answer.runOnLoop(() -> { changes.add("leave", "member", parts.node().view().name()); change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
-                    answer.succeeded(parts.node().view().name());
-                    parts.node().close(); }); });
+        answer.runOnLoop(() -> {
+            changes.add("leave", "member", parts.node().view().name());
+            change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
+                answer.succeeded(parts.node().view().name());
+                parts.node().close();
+            });
+        });
     }
 
     void evict(String name, boolean isForced, String approval, boolean isPreview, Answer<Evicted> answer) {
@@ -55,7 +59,8 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
             } else {
                 LongFunction<Event> event =
                         number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
-                changes.add("evict", "member", name); change(event, "evicted '" + name + "'", answer, succeed);
+                changes.add("evict", "member", name);
+                change(event, "evicted '" + name + "'", answer, succeed);
             }
         });
     }
@@ -72,12 +77,14 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                 String name =
                         parts.security() == null ? "" : "'" + client.rights().name() + "' at ";
                 parts.log().info("{}, as requested by client {}{}", description, name, client.address());
-                changes.finish(null); done.run();
+                changes.finish(null);
+                done.run();
             }
 
             @Override
             public void failed(NodeException failure) {
-                changes.finish(failure); answer.failed(failure);
+                changes.finish(failure);
+                answer.failed(failure);
             }
         });
     }

@@ -31,7 +31,8 @@ public record NodeRequests(
         LocalRollouts rollouts,
         @Nullable NodeSecurity security,
         int maxPayload,
-        CommitLag commitLag, boolean logsChanges,
+        CommitLag commitLag,
+        boolean logsChanges,
         Logger log)
         implements NodeApi {
 

@@ -1,30 +1,30 @@
 package dev.rumor.requests;
 
-import java.util.Locale;
-import dev.rumor.state.rollout.ClientAction;
-import dev.rumor.client.Acknowledgement;
-import dev.rumor.host.Callback;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.history.Authorship;
+import dev.rumor.host.Callback;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.RolloutMonitor;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.rollout.ClientAction;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.wire.frame.MalformedException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +91,8 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             return CompletableFuture.failedFuture(new NodeException(
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
         }
-        return control(id, any -> true, noting(id, ClientAction.Kind.RESUME, user), engine -> { if (tolerated.orElse(0) > find(id).rollout().tolerated()) {
+        return control(id, any -> true, noting(id, ClientAction.Kind.RESUME, user), engine -> {
+            if (tolerated.orElse(0) > find(id).rollout().tolerated()) {
                 requireSet(id, "tolerating more silent members in");
             }
             parts.log().info("{} resumes the rollout {}", nameForLog(user), id);
@@ -119,7 +120,12 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             RolloutView view = findToControl(id);
             requireContact("an undo");
             Attributes by = authorship(note.user(), note.message()).asRevert();
-            submit(id, any -> true, noting(id, ClientAction.Kind.UNDO, note.user()), engine -> checked(engine.undo(id, by), view), answer);
+            submit(
+                    id,
+                    any -> true,
+                    noting(id, ClientAction.Kind.UNDO, note.user()),
+                    engine -> checked(engine.undo(id, by), view),
+                    answer);
         }));
     }
 
@@ -155,7 +161,11 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return control(id, hasWorked, Runnable::run, request);
     }
 
-    private CompletableFuture<RolloutDetails> control(String id, Predicate<RolloutStatus.State> hasWorked, Consumer<Runnable> followUp, Function<RolloutEngine, Preparation> request) {
+    private CompletableFuture<RolloutDetails> control(
+            String id,
+            Predicate<RolloutStatus.State> hasWorked,
+            Consumer<Runnable> followUp,
+            Function<RolloutEngine, Preparation> request) {
         return session.start(answer -> whenReady(answer, () -> {
             RolloutView view = findToControl(id);
             RolloutStatus.State state = view.status().state();
@@ -182,16 +192,23 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     private void submit(
             String id,
             Predicate<RolloutStatus.State> hasWorked,
-            Consumer<Runnable> followUp, Function<RolloutEngine, Preparation> request, Answer<RolloutDetails> answer) {
-        Runnable reply = () -> answer.run(_ -> { RolloutDetails details = details(stored(id)); RolloutStatus status = details.status();
+            Consumer<Runnable> followUp,
+            Function<RolloutEngine, Preparation> request,
+            Answer<RolloutDetails> answer) {
+        Runnable reply = () -> answer.run(_ -> {
+            RolloutDetails details = details(stored(id));
+            RolloutStatus status = details.status();
             if (!hasWorked.test(status.state())) {
                 throw new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN,
                         "the node has stored the request, but the state of the rollout " + id + " is "
                                 + status.state().label());
             }
-            answer.succeeded(details); });
-        parts.keys().rollouts().submit(request, ClusterVersion.V0_3, Callback.of(_ -> followUp.accept(reply), answer::failed));
+            answer.succeeded(details);
+        });
+        parts.keys()
+                .rollouts()
+                .submit(request, ClusterVersion.V0_3, Callback.of(_ -> followUp.accept(reply), answer::failed));
     }
 
     /// The action has taken effect, so the request succeeds even if the node cannot store the note.
@@ -200,7 +217,13 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return reply -> {
             Callback<Acknowledgement> done = Callback.of(_ -> reply.run(), failure -> {
                 String action = kind.name().toLowerCase(Locale.ROOT);
-parts.log().warn("cannot note the {} of the rollout {} by {}: {}", action, id, nameForLog(user), failure.getMessage());
+                parts.log()
+                        .warn(
+                                "cannot note the {} of the rollout {} by {}: {}",
+                                action,
+                                id,
+                                nameForLog(user),
+                                failure.getMessage());
                 reply.run();
             });
             parts.keys().rollouts().submit(engine -> engine.note(id, kind, by), ClusterVersion.V0_3, done);
@@ -208,8 +231,9 @@ parts.log().warn("cannot note the {} of the rollout {} by {}: {}", action, id, n
     }
 
     private String nameForLog(String user) {
-String author = authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
-return TerminalText.escape(author) + " at " + client.address();
+        String author =
+                authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
+        return TerminalText.escape(author) + " at " + client.address();
     }
 
     private RolloutDetails details(RolloutView view) {

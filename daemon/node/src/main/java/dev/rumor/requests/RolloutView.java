@@ -1,12 +1,11 @@
 package dev.rumor.requests;
 
-import dev.rumor.client.RolloutDetails;
-import dev.rumor.state.rollout.ClientAction;
-import dev.rumor.client.Author;
-import dev.rumor.client.RolloutAction;
 import static dev.rumor.client.text.HiddenValues.END_OF_GATE;
 
+import dev.rumor.client.Author;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutAction;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
@@ -16,6 +15,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.history.KeyHistory;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.rollout.ClientAction;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutRequest;
@@ -56,7 +56,8 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
     /// @param steps the entries of the rollout, the oldest first
     RolloutDetails details(List<KeyEntry> steps) {
-        return new RolloutDetails(report(), steps.stream().flatMap(each -> action(each).stream()).toList());
+        return new RolloutDetails(
+                report(), steps.stream().flatMap(each -> action(each).stream()).toList());
     }
 
     private static Optional<RolloutAction> action(KeyEntry step) {

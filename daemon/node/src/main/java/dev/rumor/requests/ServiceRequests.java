@@ -1,15 +1,12 @@
 package dev.rumor.requests;
 
-import dev.rumor.history.RequestChanges;
-import dev.rumor.api.ChangeLog;
-import java.util.function.Function;
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ChangeLog;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.ServiceNames;
 import dev.rumor.api.Services;
-import dev.rumor.api.Session;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
@@ -17,6 +14,7 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.client.security.Rights;
+import dev.rumor.history.RequestChanges;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
 import dev.rumor.services.catalog.PublishedCatalog;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The requests of one client for services. They wait until the node is ready.
@@ -104,8 +103,8 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<Void> maintenance(String id, boolean isEnabled, String reason) {
-        return whenLoaded(() ->
-                logged(log -> own().maintenance(client.rights(), log, id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason)))));
+        return whenLoaded(() -> logged(log -> own().maintenance(
+                        client.rights(), log, id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason)))));
     }
 
     @Override
@@ -129,7 +128,8 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
     public CompletableFuture<Void> deregisterExternal(String node, String serviceId, String checkId) {
         return whenReady(() -> published()
                 .awaitFirst(client)
-                .thenCompose(_ -> logged(log -> parts.services().external().deregister(client.rights(), log, node, serviceId, checkId))));
+                .thenCompose(_ -> logged(log ->
+                        parts.services().external().deregister(client.rights(), log, node, serviceId, checkId))));
     }
 
     @Override

@@ -185,7 +185,8 @@ public final class LocalServices {
         listeners.add(listener);
     }
 
-    public CompletableFuture<Void> register(Rights rights, ChangeLog log, ServiceDefinition service, Services.OtherChecks others) {
+    public CompletableFuture<Void> register(
+            Rights rights, ChangeLog log, ServiceDefinition service, Services.OtherChecks others) {
         return store.admit(
                 ServiceMemory.waiting(service),
                 () -> edit(rights, log, true, editor -> editor.register(service, others))
@@ -213,7 +214,8 @@ public final class LocalServices {
             Optional<String> maintained = RegistrationEditor.maintainedBy(id)
                     .filter(_ -> current().check(id).isPresent());
             if (maintained.isPresent()) {
-                return requests.maintenance(rights, log, maintained.get(), false, "").thenApply(_ -> true);
+                return requests.maintenance(rights, log, maintained.get(), false, "")
+                        .thenApply(_ -> true);
             }
             AtomicBoolean existed = new AtomicBoolean();
             return edit(rights, log, false, editor -> existed.set(editor.removeCheck(id)))
@@ -225,7 +227,8 @@ public final class LocalServices {
         return onExecutor(() -> requests.updateCheck(rights, id, status, output));
     }
 
-    public CompletableFuture<Void> maintenance(Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
+    public CompletableFuture<Void> maintenance(
+            Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
         return onExecutor(() -> requests.maintenance(rights, log, id, isEnabled, reason));
     }
 
@@ -277,7 +280,8 @@ public final class LocalServices {
         return draft;
     }
 
-    private CompletableFuture<Boolean> edit(Rights rights, ChangeLog log, boolean isLimited, Consumer<RegistrationEditor> change) {
+    private CompletableFuture<Boolean> edit(
+            Rights rights, ChangeLog log, boolean isLimited, Consumer<RegistrationEditor> change) {
         return store.write(isLimited, draft -> new RegistrationEditor(draft, rights, policy).track(log, change));
     }
 

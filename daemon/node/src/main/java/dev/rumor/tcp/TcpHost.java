@@ -275,7 +275,8 @@ public final class TcpHost implements NodeLoop {
                     host.rollouts,
                     options.security(),
                     options.maxPayload(),
-                    new CommitLag(System::nanoTime), options.keys().history().logsChanges(),
+                    new CommitLag(System::nanoTime),
+                    options.keys().history().logsChanges(),
                     host.log);
             host.access = options.security() == null ? null : host.newAccess();
             host.doctor = host.newDoctor(services.dataDir());

@@ -2,6 +2,7 @@ package dev.rumor.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
@@ -246,7 +247,10 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     public HistoryPage page(String key) {
-        return query(key, false, view -> new HistoryPager(HistoryQuery.ofKey(key)).read(view, any -> true));
+        return query(
+                key,
+                false,
+                view -> new HistoryPager(HistoryQuery.ofKey(key), HistoryFilter.NONE).read(view, any -> true));
     }
 
     /// The values that the keys of the revert would have afterwards.

@@ -1,5 +1,6 @@
 package dev.rumor.history;
 
+import dev.rumor.client.HistoryFilter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -175,14 +176,14 @@ class HistoryOfNodesTest {
         List<String> seen = new ArrayList<>();
         HistoryQuery query = HistoryQuery.ofPrefix("").limit(1);
         do {
-            HistoryPage page = history.read(query, "").join();
+            HistoryPage page = history.read(query, HistoryFilter.NONE, "").join();
             page.entries().forEach(each -> seen.add(each.value().text().orElseThrow()));
             query = query.page(page.next());
         } while (!query.page().isEmpty());
 
         assertThat(seen).containsExactly("3", "2", "1");
-        assertFails(history.read(query.page("x"), ""), "invalid page");
-        assertFails(history.read(HistoryQuery.ofKey("secret"), ""), "'get'");
+        assertFails(history.read(query.page("x"), HistoryFilter.NONE, ""), "invalid page");
+        assertFails(history.read(HistoryQuery.ofKey("secret"), HistoryFilter.NONE, ""), "'get'");
         assertFails(history.plan(Revert.ofPrefix("", Instant.MAX), false), "'get'");
         assertFails(history.revert(Revert.ofKey("open/a b"), false, WriteNote.NONE, Wait.local()), "'set'");
         assertFails(history.purge("open/c", false, WriteNote.NONE, Wait.local()), "'admin'");

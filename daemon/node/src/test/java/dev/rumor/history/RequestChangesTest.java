@@ -1,13 +1,14 @@
 package dev.rumor.history;
 
-import dev.rumor.client.ErrorCode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Author;
-import java.util.concurrent.CompletionException;
-import java.util.Queue;
+import dev.rumor.client.ErrorCode;
 import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.helpers.SubstituteLogger;
@@ -17,7 +18,8 @@ class RequestChangesTest {
     @Test
     void aWriteThatCanStillTakeEffectIsLogged() {
         Queue<SubstituteLoggingEvent> events = new ArrayDeque<>();
-        RequestChanges changes = new RequestChanges(new SubstituteLogger("", events, false), new Author("a\nb", false), "here");
+        RequestChanges changes =
+                new RequestChanges(new SubstituteLogger("", events, false), new Author("a\nb", false), "here");
         changes.add("evict", "member", "{}");
 
         changes.finish(new NodeException(ErrorCode.QUOTA, "refused"));
@@ -25,6 +27,7 @@ class RequestChangesTest {
 
         assertThat(events)
                 .map(each -> MessageFormatter.basicArrayFormat(each.getMessage(), each.getArgumentArray()))
-                .containsExactly("change: evict member=\"{}\" author=\"a\\nb\" verified=false client=\"here\" outcome=\"unknown\"");
+                .containsExactly(
+                        "change: evict member=\"{}\" author=\"a\\nb\" verified=false" + " client=\"here\" outcome=\"unknown\"");
     }
 }

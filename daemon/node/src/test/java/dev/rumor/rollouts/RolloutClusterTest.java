@@ -1,6 +1,5 @@
 package dev.rumor.rollouts;
 
-import dev.rumor.client.RolloutDetails;
 import static dev.rumor.rollouts.RolloutSteps.assertFails;
 import static dev.rumor.rollouts.RolloutSteps.awaitText;
 import static dev.rumor.rollouts.RolloutSteps.plan;
@@ -22,6 +21,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;

@@ -36,7 +36,9 @@ public final class AgentCommands {
         if (!isSecured && !request.http().client().isOnThisHost()) {
             throw new HttpError(ErrorCode.DENIED, "without security, only a program on its host can stop the daemon");
         }
-        request.http().answered().thenRun(() -> host.stop().accept(request.http().client()));
+        request.http()
+                .answered()
+                .thenRun(() -> host.stop().accept(request.http().client()));
         return RouteTable.EMPTY;
     }
 

@@ -1,12 +1,12 @@
 package dev.rumor.consul.agent;
 
 import dev.rumor.api.Principal;
-import java.util.function.Consumer;
 import dev.rumor.client.Address;
 import dev.rumor.http.api.Metrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The parts of the daemon outside the node that the paths below `/agent` use.

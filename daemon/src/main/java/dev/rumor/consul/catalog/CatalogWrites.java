@@ -30,8 +30,7 @@ public record CatalogWrites(JsonFields json, Services services) {
                 JsonFields json = JsonFields.parse(request.body());
                 routes.checkDatacenter(json.text("Datacenter"));
                 DefinitionJson.requireDefaultNamespace(json);
-                CatalogWrites catalog =
-                        new CatalogWrites(json, request.reader().services());
+                CatalogWrites catalog = new CatalogWrites(json, request.reader().services());
                 return ApiResponse.after(write.apply(catalog), _ -> JsonShape.BOOLEAN.response(true));
             } catch (IllegalArgumentException invalid) {
                 throw HttpError.invalid(String.valueOf(invalid.getMessage()));

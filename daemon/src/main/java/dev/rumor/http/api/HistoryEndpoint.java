@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.History;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Revert;
@@ -10,11 +11,13 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.PastTime;
 import dev.rumor.client.text.RevertTarget;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import dev.rumor.http.Route;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -43,8 +46,8 @@ final class HistoryEndpoint {
         String[] ofPrefix = Stream.concat(Stream.of("prefix", "all", "skip_unknown"), Stream.of(ofKey))
                 .toArray(String[]::new);
         return List.of(
-                Route.get("/v1/history", this::readPrefix, "prefix", "limit", "page"),
-                Route.get("/v1/history/**", this::readKey, "limit", "page", "after"),
+                Route.get("/v1/history", this::readPrefix, "prefix", "since", "author", "limit", "page"),
+                Route.get("/v1/history/**", this::readKey, "since", "author", "limit", "page", "after"),
                 Route.write(
                         "DELETE",
                         "/v1/history/**",
@@ -75,9 +78,17 @@ final class HistoryEndpoint {
     private ApiResponse read(ApiRequest request, HistoryQuery keys) {
         int limit = request.parameter("limit").map(HistoryEndpoint::parseLimit).orElse(keys.limit());
         HistoryQuery query = keys.limit(limit).page(request.parameter("page").orElse(""));
+        HistoryFilter filter = RegistrationEndpoint.valid(HistoryEndpoint::parseFilter, request);
         return reads.run(
                 request,
-                () -> ApiResponse.after(sessions.of(request).history().read(query, ""), HistoryEndpoint::page));
+                () -> ApiResponse.after(sessions.of(request).history().read(query, filter, ""), HistoryEndpoint::page));
+    }
+
+    private static HistoryFilter parseFilter(ApiRequest request) {
+        Instant since = request.parameter("since")
+                .map(text -> PastTime.parse(text, ZonedDateTime.now(ZoneOffset.UTC)))
+                .orElse(Instant.EPOCH);
+        return new HistoryFilter(since, request.parameter("author"));
     }
 
     /// The node checks the range.

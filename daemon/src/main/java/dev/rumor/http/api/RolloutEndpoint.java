@@ -1,6 +1,5 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
@@ -9,6 +8,7 @@ import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;

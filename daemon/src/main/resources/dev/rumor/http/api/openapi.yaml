@@ -268,6 +268,8 @@ paths:
           in: query
           description: Only keys that begin with this text.
           schema: { type: string }
+        - { $ref: "#/components/parameters/historySince" }
+        - { $ref: "#/components/parameters/historyAuthor" }
         - { $ref: "#/components/parameters/historyLimit" }
         - { $ref: "#/components/parameters/historyPage" }
       responses:
@@ -289,6 +291,8 @@ paths:
       description: Needs the right to get the key. An unknown key has no entries.
       parameters:
         - { $ref: "#/components/parameters/key" }
+        - { $ref: "#/components/parameters/historySince" }
+        - { $ref: "#/components/parameters/historyAuthor" }
         - { $ref: "#/components/parameters/historyLimit" }
         - { $ref: "#/components/parameters/historyPage" }
         - name: after
@@ -1759,6 +1763,16 @@ components:
       in: query
       description: The largest number of entries. A page with large values has fewer.
       schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+    historySince:
+      name: since
+      in: query
+      description: Only writes at or after this time, such as `10m` or `2026-01-31T14:30:00Z`.
+      schema: { type: string }
+    historyAuthor:
+      name: author
+      in: query
+      description: Only writes of the author with exactly this name, verified or not.
+      schema: { type: string, minLength: 1 }
     historyPage:
       name: page
       in: query

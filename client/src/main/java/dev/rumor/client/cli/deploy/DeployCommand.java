@@ -1,12 +1,12 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;

@@ -1,7 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;

@@ -42,7 +42,7 @@ final class RolloutFollower {
     /// @param mayAbort whether to abort a deployment that is still open after its deadline
     /// @throws RumorException if the result is unknown
     RolloutReport follow(RolloutDetails details, boolean mayAbort) {
-RolloutReport first = details.report();
+        RolloutReport first = details.report();
         String id = first.id();
         Thread notice = new Thread(() -> stdio.printError("the rollout continues without this command; follow it with"
                 + " 'rumor rollout status --follow " + id + "', or end it with 'rumor rollout abort " + id + "'"));

@@ -1,8 +1,8 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
@@ -48,7 +48,7 @@ final class RolloutPrinter {
     }
 
     synchronized void show(RolloutDetails details) {
-RolloutReport report = details.report();
+        RolloutReport report = details.report();
         if (!json) {
             print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
         } else if (last == null || report.hasChangedSince(last)) {

@@ -1,10 +1,10 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;

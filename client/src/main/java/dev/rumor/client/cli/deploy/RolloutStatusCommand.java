@@ -1,10 +1,10 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
-import dev.rumor.client.RolloutAction;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutAction;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
@@ -73,7 +73,7 @@ final class RolloutStatusCommand extends RolloutCommand {
     }
 
     private void printPlan(RolloutDetails details) {
-RolloutReport report = details.report();
+        RolloutReport report = details.report();
         RolloutStatus status = report.status();
         Table table = new Table()
                 .row("rollout", status.id())

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.Coverage;
 import dev.rumor.client.RolloutReport.Role;

@@ -1,11 +1,11 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.Cli;

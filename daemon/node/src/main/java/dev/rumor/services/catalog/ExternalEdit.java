@@ -1,15 +1,15 @@
 package dev.rumor.services.catalog;
 
-import dev.rumor.client.CheckState;
 import dev.rumor.api.ChangeLog;
-import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.api.ExternalNode;
 import dev.rumor.api.ExternalNode.Check;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.CheckState;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
+import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.wire.entries.ExternalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -27,13 +27,14 @@ final class ExternalEdit {
     private static final int MAX_CHECKS_PER_REQUEST = 256;
 
     private final Rights rights;
-private final ChangeLog log;
+    private final ChangeLog log;
     private final ExternalHost before;
     private final Map<String, Optional<byte[]>> changes = new TreeMap<>();
     private ExternalHost host;
 
     ExternalEdit(Rights rights, ChangeLog log, ExternalHost host) {
-        this.rights = rights; this.log = log;
+        this.rights = rights;
+        this.log = log;
         this.before = host;
         this.host = host;
         require(Rights.Action.EXTERNAL, host.key());
@@ -112,13 +113,15 @@ private final ChangeLog log;
 
     private void put(ExternalEntry entry) {
         String path = host.path(entry);
-        report(host.get(path), Optional.of(entry)); changes.put(path, Optional.of(entry.encode()));
+        report(host.get(path), Optional.of(entry));
+        changes.put(path, Optional.of(entry.encode()));
         host = host.with(path, entry, Instant.EPOCH);
     }
 
     private void remove(String path) {
         if (host.get(path).isPresent()) {
-            report(host.get(path), Optional.empty()); changes.put(path, Optional.empty());
+            report(host.get(path), Optional.empty());
+            changes.put(path, Optional.empty());
             host = host.with(path, null, Instant.EPOCH);
         }
     }

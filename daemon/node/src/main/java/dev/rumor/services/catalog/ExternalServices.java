@@ -55,7 +55,8 @@ public final class ExternalServices {
         });
     }
 
-    public CompletableFuture<Void> deregister(Rights rights, ChangeLog log, String node, String serviceId, String checkId) {
+    public CompletableFuture<Void> deregister(
+            Rights rights, ChangeLog log, String node, String serviceId, String checkId) {
         return write(REQUEST_BYTES + 2L * (serviceId.length() + checkId.length()), () -> {
             Map<String, Optional<byte[]>> changes =
                     new ExternalEdit(rights, log, hosts.get(node)).deregister(serviceId, checkId);

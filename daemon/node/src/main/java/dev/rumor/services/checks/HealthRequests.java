@@ -1,8 +1,6 @@
 package dev.rumor.services.checks;
 
 import dev.rumor.api.ChangeLog;
-import java.util.Optional;
-import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckStatus;
@@ -18,9 +16,11 @@ import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.RegistrationEditor;
 import dev.rumor.services.registry.RegistrationStore;
 import dev.rumor.services.registry.Registrations;
+import dev.rumor.services.registry.ServiceChanges;
 import dev.rumor.services.registry.TargetPolicy;
 import dev.rumor.services.registry.Timers;
 import dev.rumor.wire.entries.Registration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -69,10 +69,13 @@ public final class HealthRequests {
         });
     }
 
-    public CompletableFuture<Void> maintenance(Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
+    public CompletableFuture<Void> maintenance(
+            Rights rights, ChangeLog log, String id, boolean isEnabled, String reason) {
         return afterRegistration(
                 store.stored().get(id).isPresent(),
-                () -> withdraw(rights, log,
+                () -> withdraw(
+                        rights,
+                        log,
                         id,
                         isEnabled
                                 ? NoticeItems.ofInstance(id, State.MAINTENANCE, reason)
@@ -84,7 +87,9 @@ public final class HealthRequests {
         return afterRegistration(
                 store.stored().get(id).isPresent(),
                 () -> editor(rights, id).deregister(id)
-                        ? withdraw(rights, log,
+                        ? withdraw(
+                                        rights,
+                                        log,
                                         id,
                                         NoticeItems.ofInstance(id, State.REMOVED, ""),
                                         editor -> editor.deregister(id))
@@ -92,14 +97,16 @@ public final class HealthRequests {
                         : CompletableFuture.completedFuture(false));
     }
 
-    private CompletableFuture<Void> withdraw(Rights rights, ChangeLog log, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
+    private CompletableFuture<Void> withdraw(
+            Rights rights, ChangeLog log, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
         // A request that the node can announce takes effect now, and any other with its write.
         editor(rights, id).track(canAnnounce ? log : ChangeLog.NONE, change);
         ChangeLog ofWrite = canAnnounce ? ChangeLog.NONE : log;
         if (!canAnnounce && store.isSuspended(id) && request.state() != State.REMOVED) {
             throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(ServiceMemory.MAX_RUNNING));
         }
-        CompletableFuture<Void> answer = write(draft -> new RegistrationEditor(draft, rights, policy).track(ofWrite, change));
+        CompletableFuture<Void> answer =
+                write(draft -> new RegistrationEditor(draft, rights, policy).track(ofWrite, change));
         if (canAnnounce) {
             withdrawals.put(id, request);
         } else {
@@ -119,8 +126,8 @@ public final class HealthRequests {
             boolean wasRemoved = earlier.state() == State.REMOVED;
             if (wasRemoved || endsMaintenance) {
                 Optional<Registration> before = withWithdrawal(id).get(id);
-withdrawals.put(id, NoticeItems.ofInstance(id, State.IN_SERVICE, ""));
-ServiceChanges.compare(before, withWithdrawal(id).get(id), log);
+                withdrawals.put(id, NoticeItems.ofInstance(id, State.IN_SERVICE, ""));
+                ServiceChanges.compare(before, withWithdrawal(id).get(id), log);
             }
             if (wasRemoved) {
                 store.stored().get(id).ifPresent(instance -> instance.checks().forEach(runner::restart));
@@ -135,7 +142,9 @@ ServiceChanges.compare(before, withWithdrawal(id).get(id), log);
     }
 
     private Registrations withWithdrawal(String id) {
-        Registrations draft = store.stored().draft(); withdrawals.write(id, draft); return draft;
+        Registrations draft = store.stored().draft();
+        withdrawals.write(id, draft);
+        return draft;
     }
 
     /// A client can use an id while its registration still waits for the disk.

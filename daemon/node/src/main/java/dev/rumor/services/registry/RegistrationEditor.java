@@ -1,7 +1,6 @@
 package dev.rumor.services.registry;
 
 import dev.rumor.api.ChangeLog;
-import java.util.function.Consumer;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services.OtherChecks;
 import dev.rumor.client.CheckDefinition;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Applies the requests of [Services] to a draft. Each method throws a [NodeException] if it refuses the request.

@@ -1,6 +1,5 @@
 package dev.rumor.services.registry;
 
-import java.util.Objects;
 import dev.rumor.api.ChangeLog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyUsage;
@@ -29,13 +30,16 @@ final class KeyOperations {
     /// @param subject the new rule, or the pattern of the rule to delete
     record SchemaChange<T>(T subject, String message, Wait waitFor) {}
 
-    static final ClientOperation<HistoryQuery, HistoryPage> HISTORY = new ClientOperation<>(
+    record HistoryRead(HistoryQuery query, HistoryFilter filter) {}
+
+    static final ClientOperation<HistoryRead, HistoryPage> HISTORY = new ClientOperation<>(
             "history",
             "history_page",
             Size.LARGE,
             ClientRequest::hasHistory,
-            request -> HistoryMapper.fromProtobuf(request.getHistory()),
-            (caller, query) -> caller.session().history().read(query, ""),
+            request -> new HistoryRead(
+                    HistoryMapper.fromProtobuf(request.getHistory()), HistoryMapper.filter(request.getHistory())),
+            (caller, read) -> caller.session().history().read(read.query(), read.filter(), ""),
             (reply, _, page) -> reply.setHistory(HistoryMapper.toProtobuf(page)));
 
     static final ClientOperation<UsageRequest, KeyUsage> USAGE = new ClientOperation<>(

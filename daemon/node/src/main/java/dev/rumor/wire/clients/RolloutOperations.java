@@ -107,9 +107,9 @@ final class RolloutOperations {
             case START -> {
                 DeployPlan plan = call.plan().orElseThrow();
                 CompletableFuture<RolloutReport> start = rollouts.start(plan.rollout(), plan.services(), user);
-CompletableFuture<RolloutDetails> result = start.thenApply(RolloutDetails::of);
-result.whenComplete((_, _) -> start.cancel(false)); // the client can leave during the planning
-yield result;
+                CompletableFuture<RolloutDetails> result = start.thenApply(RolloutDetails::of);
+                result.whenComplete((_, _) -> start.cancel(false)); // the client can leave during the planning
+                yield result;
             }
             case STATUS, PROGRESS -> rollouts.status(call.rollout());
             case ABORT -> rollouts.abort(call.rollout(), user);

@@ -1,6 +1,5 @@
 package dev.rumor.wire.clients;
 
-import dev.rumor.client.RolloutDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Session;
@@ -34,6 +33,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
@@ -293,7 +293,8 @@ class ReplyTest {
 
     @Test
     void aRolloutKeepsAllItsFields() throws IOException {
-        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
+        ClientReply reply = encodeAndParse(
+                result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
 
         assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(rollout());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
@@ -106,7 +105,8 @@ public final class RequestRoundTrip {
                         .addAllStatements(submission.statements().stream()
                                 .map(AccessStatement::encoded)
                                 .toList());
-            case HistoryQuery query -> request.setHistory(HistoryMapper.toProtobuf(query));
+            case KeyOperations.HistoryRead read ->
+                request.setHistory(HistoryMapper.toProtobuf(read.query(), read.filter()));
             case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
                 request.setSchema(SchemaMapper.change(message, wait).setSet(SchemaMapper.toProtobuf(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->

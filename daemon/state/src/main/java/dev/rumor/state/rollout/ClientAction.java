@@ -1,12 +1,13 @@
 package dev.rumor.state.rollout;
 
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.SystemKeys;
 import java.util.Optional;
-import dev.rumor.state.entry.RolloutKeys;
 import java.util.stream.Stream;
-import dev.rumor.state.entry.Attributes;
 import org.jspecify.annotations.NullMarked;
 /// A request with which a client has changed a rollout after its start.
+
 @NullMarked
 public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
 
@@ -15,7 +16,13 @@ public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
     private static final String UNVERIFIED = " (unverified)";
 
     /// The names are part of the format.
-    public enum Kind { APPROVE, PROMOTE, ABORT, RESUME, UNDO }
+    public enum Kind {
+        APPROVE,
+        PROMOTE,
+        ABORT,
+        RESUME,
+        UNDO
+    }
 
     /// Reads an entry of a rollout. Empty for the plan, and for the steps that members take by themselves.
     public static Optional<ClientAction> of(String key, byte[] value, Attributes attributes) {
@@ -36,7 +43,9 @@ public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
     /// The final write has the author of the start, so all releases name the promoting client only in the reason.
     private static Optional<ClientAction> ofCompletion(String reason) {
         if (!reason.startsWith(PROMOTED + BY)) {
-            return reason.equals(PROMOTED) ? Optional.of(new ClientAction(Kind.PROMOTE, Optional.empty())) : Optional.empty();
+            return reason.equals(PROMOTED)
+                    ? Optional.of(new ClientAction(Kind.PROMOTE, Optional.empty()))
+                    : Optional.empty();
         }
         String text = reason.substring((PROMOTED + BY).length());
         boolean isVerified = !text.endsWith(UNVERIFIED);
@@ -54,6 +63,8 @@ public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
     }
 
     private static String byAuthor(Attributes by) {
-        return by.author().map(each -> BY + each.name() + (each.isVerified() ? "" : UNVERIFIED)).orElse("");
+        return by.author()
+                .map(each -> BY + each.name() + (each.isVerified() ? "" : UNVERIFIED))
+                .orElse("");
     }
 }

@@ -389,7 +389,8 @@ public final class RolloutEngine {
         String name = RolloutKeys.actions(id, kind);
         String prefix = SystemKeys.of(name + origin.name() + "/");
         int number = Math.min(context.map().listSystem(name).size() + 1, MAX_NOTED_ACTIONS);
-        while (number < MAX_NOTED_ACTIONS && (records.isWriting(prefix + number) || context.map().find(prefix + number) != null)) {
+        while (number < MAX_NOTED_ACTIONS
+                && (records.isWriting(prefix + number) || context.map().find(prefix + number) != null)) {
             number++;
         }
         return records.prepare(List.of(Draft.put(prefix + number, new byte[0])), by);

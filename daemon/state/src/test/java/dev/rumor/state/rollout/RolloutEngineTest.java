@@ -280,7 +280,9 @@ class RolloutEngineTest {
         }
         cluster.heal();
 
-        assertThat(actions()).hasSize(RolloutEngine.MAX_NOTED_ACTIONS + 2).containsOnly(new ClientAction(ClientAction.Kind.RESUME, BY.author()));
+        assertThat(actions())
+                .hasSize(RolloutEngine.MAX_NOTED_ACTIONS + 2)
+                .containsOnly(new ClientAction(ClientAction.Kind.RESUME, BY.author()));
     }
 
     @Test
@@ -294,7 +296,9 @@ class RolloutEngineTest {
     }
 
     private List<ClientAction> actions() {
-        return second.engine().steps("r").stream().flatMap(each -> ClientAction.of(each.key(), each.value(), each.attributes()).stream()).toList();
+        return second.engine().steps("r").stream()
+                .flatMap(each -> ClientAction.of(each.key(), each.value(), each.attributes()).stream())
+                .toList();
     }
 
     @Test

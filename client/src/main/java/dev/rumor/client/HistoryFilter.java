@@ -1,0 +1,56 @@
+package dev.rumor.client;
+
+import java.time.Instant;
+/// Selects writes among those of a [HistoryQuery].
+///
+/// @param since the time of the earliest write, rounded down to milliseconds
+/// @param author the exact [Author#name], verified or not
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+public record HistoryFilter(Instant since, Optional<String> author) {
+
+    /// Selects all writes.
+    public static final HistoryFilter NONE = new HistoryFilter(Instant.EPOCH, Optional.empty());
+
+    /// @throws IllegalArgumentException if the name of the author is empty
+    public HistoryFilter {
+        since = Arguments.required(since, "since").isBefore(Instant.EPOCH)
+                ? Instant.EPOCH
+                : since.truncatedTo(ChronoUnit.MILLIS);
+        if (Arguments.required(author, "author").filter(String::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("the author must not be empty");
+        }
+    }
+
+    public HistoryFilter since(Instant time) {
+        return new HistoryFilter(time, author);
+    }
+
+    public HistoryFilter author(String name) {
+        return new HistoryFilter(since, Optional.of(Arguments.required(name, "name")));
+    }
+
+    public boolean matches(Instant time, Optional<Author> writer) {
+        return (since.equals(Instant.EPOCH) || !time.isBefore(since))
+                && (author.isEmpty() || author.equals(writer.map(Author::name)));
+    }
+
+    /// Filters on the side of the client, because daemons before release 0.5 ignore the filter of a request.
+    ///
+    /// @param pages reads the page with this [HistoryQuery#page]
+    HistoryPage read(String first, Function<String, HistoryPage> pages) {
+        for (HistoryPage page = pages.apply(first); ; page = pages.apply(page.next())) {
+            List<HistoryEntry> entries = page.entries().stream()
+                    .filter(each -> matches(each.value().time(), each.author()))
+                    .toList();
+            if (!entries.isEmpty() || page.next().isEmpty()) {
+                return new HistoryPage(entries, page.next(), page.begins().filter(time -> !time.isBefore(since)));
+            }
+        }
+    }
+}
