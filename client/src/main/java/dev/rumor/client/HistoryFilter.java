@@ -1,16 +1,16 @@
 package dev.rumor.client;
 
 import java.time.Instant;
-/// Selects writes among those of a [HistoryQuery].
-///
-/// @param since the time of the earliest write, rounded down to milliseconds
-/// @param author the exact [Author#name], verified or not
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
+/// Selects writes among those of a [HistoryQuery].
+///
+/// @param since the time of the earliest write, rounded down to milliseconds
+/// @param author the exact [Author#name], verified or not
 @NullMarked
 public record HistoryFilter(Instant since, Optional<String> author) {
 

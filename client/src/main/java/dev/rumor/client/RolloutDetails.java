@@ -1,11 +1,11 @@
 package dev.rumor.client;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
 /// The report of a rollout, with the actions of clients. Daemons before release 0.5 report no actions.
 ///
 /// @param actions the oldest first
-import org.jspecify.annotations.NullMarked;
-
 @NullMarked
 public record RolloutDetails(RolloutReport report, List<RolloutAction> actions) {
 

@@ -5,12 +5,12 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Author;
 import dev.rumor.client.ErrorCode;
 import java.util.LinkedHashSet;
-/// Logs the changes of a request whose record has no author, so that only this node knows the client. Any thread can
-/// call the methods.
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+/// Logs the changes of a request whose record has no author, so that only this node knows the client. Any thread can
+/// call the methods.
 public final class RequestChanges implements ChangeLog {
 
     private final Logger log;

@@ -1,6 +1,5 @@
 package dev.rumor.history;
 
-import dev.rumor.client.HistoryFilter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Author;
+import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;

@@ -27,7 +27,7 @@ class RequestChangesTest {
 
         assertThat(events)
                 .map(each -> MessageFormatter.basicArrayFormat(each.getMessage(), each.getArgumentArray()))
-                .containsExactly(
-                        "change: evict member=\"{}\" author=\"a\\nb\" verified=false" + " client=\"here\" outcome=\"unknown\"");
+                .containsExactly("change: evict member=\"{}\" author=\"a\\nb\" verified=false"
+                        + " client=\"here\" outcome=\"unknown\"");
     }
 }

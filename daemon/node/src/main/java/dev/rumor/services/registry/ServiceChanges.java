@@ -4,13 +4,13 @@ import dev.rumor.api.ChangeLog;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.wire.entries.Registration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// Finds the changes of instances, of the definitions of checks, and of maintenance. It omits the target of a check,
 /// which can contain a secret.
 ///
 /// @param node the name of an external node; empty for this member
-import java.util.Optional;
-import java.util.stream.Stream;
-
 public record ServiceChanges(ChangeLog log, String node) {
 
     /// The removal of an instance implies that of its checks.

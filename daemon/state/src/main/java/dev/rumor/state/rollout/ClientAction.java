@@ -6,8 +6,8 @@ import dev.rumor.state.entry.SystemKeys;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-/// A request with which a client has changed a rollout after its start.
 
+/// A request with which a client has changed a rollout after its start.
 @NullMarked
 public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
 
