@@ -85,7 +85,7 @@ public final class ChangeLines {
                                 .map(time -> " expires=" + Timestamps.format(time))
                                 .orElse("");
         log.info(
-                "change: {} client={} token={}{} author={} verified=true",
+                "change: {} name={} token={}{} author={} verified=true",
                 statement.isRevocation() ? "revoke" : "grant",
                 quote(statement.name()),
                 AccessStatement.idOf(statement.subject()),

@@ -246,7 +246,7 @@ public final class NodeSettings {
 
     public static final Setting<Boolean> LOG_CHANGES = KEYS.add(Setting.flag(
             "log-changes",
-            "Log each change of keys, rules, rollouts, services and members with its client, but no values."));
+            "Log each change of keys, rules, rollouts, access, services and members with its client, but no values."));
 
     // --- gossip
 

@@ -69,8 +69,8 @@ class GrantsTest extends GrantingNodes {
                 .containsExactly(
                         tuple("ci", "revoked", ""), tuple("ci", "active", "get *"), tuple("ops", "active", "admin"));
         assertThat(log())
-                .containsPattern("change: grant client=\"ci\" token=\\w+ rights=\"write b\" author=\"ops\"")
-                .containsPattern("change: revoke client=\"ci\" token=\\w+ author=\"ops\"");
+                .containsPattern("change: grant name=\"ci\" token=\\w+ rights=\"write b\" author=\"ops\"")
+                .containsPattern("change: revoke name=\"ci\" token=\\w+ author=\"ops\"");
     }
 
     @Test
