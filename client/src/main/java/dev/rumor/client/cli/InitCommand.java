@@ -40,6 +40,7 @@ final class InitCommand implements Callable<Integer> {
     private String client;
     private String rights;
     private Path bearerFile;
+    private Path tokenFile;
     private CommandSpec spec;
 
     InitCommand(Stdio stdio) {
@@ -72,17 +73,36 @@ final class InitCommand implements Callable<Integer> {
                         named("--bearer-file", "FILE", "Like --metrics-token, but for the client of --as."),
                         UserText::path,
                         value -> bearerFile = value)
+                .option(
+                        named(
+                                "--token-file",
+                                "FILE",
+                                "Create this file with a token for the client of --as, unless it exists."
+                                        + " It must be outside DIR."),
+                        UserText::path,
+                        value -> tokenFile = value)
                 .spec();
         return spec;
     }
 
     @Override
     public Integer call() {
-        if ((client == null) != (rights == null && bearerFile == null)) {
-            throw new ParameterException(spec.commandLine(), "use --as together with --allow or --bearer-file");
+        if ((client == null) != (rights == null && bearerFile == null && tokenFile == null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "use --as together with --allow, --token-file or --bearer-file");
+        }
+        if (tokenFile != null
+                && tokenFile
+                        .toAbsolutePath()
+                        .normalize()
+                        .startsWith(directory.toAbsolutePath().normalize())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--token-file must be outside '" + directory + "', because the daemons get this directory");
         }
         Path access = directory.resolve("access");
-        create(directory.resolve("cluster.secret"), ClusterSecrets.generate() + "\n", OWNER);
+        Path secret = directory.resolve("cluster.secret");
+        create(secret, ClusterSecrets.generate() + "\n", OWNER);
         create(access, "# The clients and their rights, see 'rumor token --help'.\n", OWNER);
         if (metricsToken != null && !Files.exists(metricsToken)) {
             addLine(access, "prometheus metrics");
@@ -94,7 +114,21 @@ final class InitCommand implements Callable<Integer> {
         if (bearerFile != null && !Files.exists(bearerFile)) {
             createBearer(access, client, bearerFile);
         }
+        if (tokenFile != null && !Files.exists(tokenFile)) {
+            createToken(access, secret);
+        }
         return ExitCode.DONE.number();
+    }
+
+    private void createToken(Path access, Path secret) {
+        try {
+            Token token = Token.generate(
+                    client, Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+            addLine(access, client + " token " + token.id());
+            create(tokenFile, token.encode(), OWNER);
+        } catch (IOException e) {
+            throw RumorException.failed(e.getMessage());
+        }
     }
 
     private void createBearer(Path access, String name, Path file) {

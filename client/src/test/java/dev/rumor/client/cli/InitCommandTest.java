@@ -2,6 +2,7 @@ package dev.rumor.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,31 @@ class InitCommandTest {
                 .content()
                 .hasLineCount(4)
                 .contains("web get *\nweb register web\nweb token ", Token.bearerHash(Files.readString(token)));
+    }
+
+    @Test
+    void createsAPrivateTokenForTheSecretOnlyOnce(@TempDir Path home) throws IOException {
+        Path directory = home.resolve("ops");
+        Path file = home.resolve("ops.token");
+        String[] command = {"init", directory.toString(), "--as=ops", "--allow=admin", "--token-file=" + file};
+
+        assertThat(Cli.run(command).out()).hasLineCount(3);
+        assertThat(Cli.run(command)).isEqualTo(new Cli.Result(0, "", ""));
+
+        Token token = Token.read(file);
+        assertThat(token.trust().keys())
+                .isEqualTo(
+                        ClusterSecrets.read(directory.resolve("cluster.secret")).publicKeys());
+        assertThat(directory.resolve("access")).content().endsWith("ops admin\nops token " + token.id() + "\n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void refusesATokenInTheDirectoryOfTheDaemons(@TempDir Path directory) {
+        assertThat(Cli.run("init", directory + "/.", "--as=ops", "--token-file=" + directory.resolve("t"))
+                        .err())
+                .contains("--token-file must be outside");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
