@@ -30,7 +30,7 @@ class DocumentationIT {
         ExternalTool.required("curl");
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
-                .filter(page -> !page.name().equals(README))
+                .filter(page -> !page.name().equals(README) && !page.name().equals(ProductionIT.PAGE))
                 .filter(page -> page.name().matches("docs/(" + PAGES + ")\\.md") || PAGES.isEmpty())
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
@@ -69,17 +69,22 @@ class DocumentationIT {
         return project.resolve("node_modules");
     }
 
-    private void run(DocumentationPage page) throws IOException {
-        Path home = Files.createDirectories(directory.resolve(page.name()));
+    /// Saves the blocks that name a file, and installs their libraries.
+    static void saveFiles(DocumentationPage page, Path home) throws IOException {
         for (DocumentationPage.Block block : page.blocks()) {
             if (!block.file().isEmpty()) {
                 Files.createDirectories(home.resolve(block.file()).getParent());
                 Files.writeString(home.resolve(block.file()), block.text());
             }
         }
-        if (page.blocks("js").anyMatch(block -> !block.file().isEmpty())) {
+        if (page.blocks("js").anyMatch(block -> block.text().contains("from '@"))) {
             Files.createSymbolicLink(home.resolve("node_modules"), npmPackages());
         }
+    }
+
+    private void run(DocumentationPage page) throws IOException {
+        Path home = Files.createDirectories(directory.resolve(page.name()));
+        saveFiles(page, home);
         try (ExampleTerminals terminals = new ExampleTerminals(home)) {
             page.blocks("console").flatMap(block -> block.examples().stream()).forEach(terminals::run);
         }

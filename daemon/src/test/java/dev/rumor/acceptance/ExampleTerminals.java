@@ -118,13 +118,19 @@ final class ExampleTerminals implements AutoCloseable {
     private void compare(DocumentationPage.Example example) {
         try (Program program = start(example.command())) {
             program.exitCode();
-            List<String> output = omit(output(program), normalize(example.output()));
-            assertThat(normalize(output))
-                    .as(() -> example.command() + " printed " + output(program))
-                    .isEqualTo(normalize(example.output()));
+            List<String> output = assertOutput(example, output(program));
             IntStream.range(0, output.size())
                     .forEach(k -> recordReplacements(example.output().get(k), output.get(k)));
         }
+    }
+
+    /// Returns the printed lines that the page shows.
+    static List<String> assertOutput(DocumentationPage.Example example, List<String> printed) {
+        List<String> output = omit(printed, normalize(example.output()));
+        assertThat(normalize(output))
+                .as(() -> example.command() + " printed " + printed)
+                .isEqualTo(normalize(example.output()));
+        return output;
     }
 
     /// Where the page has `...`, puts this in place of the output before the next expected line.

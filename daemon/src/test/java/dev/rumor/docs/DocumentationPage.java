@@ -35,12 +35,13 @@ public record DocumentationPage(String name, List<Block> blocks, List<String> li
     /// @param line the number of its first line, starting at 1
     public record Block(String language, String file, String text, int line) {
 
-        /// The commands of a `console` block. Each begins with `$ `, and its output follows.
+        /// The commands of a `console` block. Each begins with `$ ` or `HOST$ `, and its output follows.
         public List<Example> examples() {
             List<Example> examples = new ArrayList<>();
             for (String each : text.replace("\\\n", "\\\0").split("\n")) {
-                if (each.startsWith("$ ")) {
-                    examples.add(new Example(each.substring(2).replace('\0', '\n'), new ArrayList<>()));
+                if (each.matches("\\w*\\$ .*")) {
+                    String[] parts = each.split("\\$ ", 2);
+                    examples.add(new Example(parts[0], parts[1].replace('\0', '\n'), new ArrayList<>()));
                 } else {
                     examples.getLast().output().add(each);
                 }
@@ -49,7 +50,8 @@ public record DocumentationPage(String name, List<Block> blocks, List<String> li
         }
     }
 
-    public record Example(String command, List<String> output) {}
+    /// @param host the name in the prompt, or empty
+    public record Example(String host, String command, List<String> output) {}
 
     /// All pages of the documentation.
     public static List<DocumentationPage> all() {
