@@ -3,6 +3,7 @@
 #
 #   docker-compose -f deploy/compose.yaml up --detach
 #   docker-compose -f deploy/compose.yaml up --detach --scale rumor=25
+#   docker-compose -f deploy/compose.yaml run --rm admin access list
 #   docker-compose -f deploy/compose.yaml down --volumes
 #
 # docs/docker.md lists the variables for images and ports.
@@ -25,13 +26,36 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
 
+  # No daemon mounts the volume of the admin token, so no member can grant access.
+  init-admin:
+    <<: *init
+    depends_on: &after-init
+      init:
+        condition: service_completed_successfully
+    command: init /credentials --as compose-admin --allow admin --token-file /data/token
+    volumes: ["credentials:/credentials", "admin-token:/data"]
+
+  # Runs one command with the admin token. The profile keeps `up` from starting it.
+  admin:
+    profiles: [admin]
+    image: ${RUMOR_IMAGE:-rumor}
+    command: access list
+    environment:
+      RUMOR_NODE: rumor
+      RUMOR_TOKEN_FILE: /data/token
+    volumes: ["admin-token:/data:ro"]
+    healthcheck:
+      disable: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+
   rumor: &daemon
     image: ${RUMOR_IMAGE:-rumor}
     # The name `rumor` resolves to the addresses of all daemons.
     command: daemon --seeds rumor:7400
     environment: *credentials
-    depends_on: &after-init
-      init:
+    depends_on:
+      init-admin:
         condition: service_completed_successfully
     # Each daemon gets a free port on the loopback address of the host.
     ports:
@@ -188,6 +212,7 @@ networks:
           ip_range: ${DNS_NETWORK:-198.18.53}.128/25
 
 volumes:
+  admin-token:
   web-token:
   traefik-token:
   credentials:

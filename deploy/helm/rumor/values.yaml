@@ -9,7 +9,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# An existing secret with the files of `rumor init`. It is mounted at /credentials.
+# An existing secret with the directory of `rumor init`. The daemons mount it at /credentials, so add no admin token.
 secretName: rumor
 
 # Runs without the secret, TLS and tokens. Every pod that reaches a daemon can then read and change everything.

@@ -27,9 +27,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs all queries of the Grafana dashboards while clients broadcast and one daemon is stopped.
 @ExtendWith({Docker.class, RumorImage.Builder.class, OneClusterAtATime.class})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class ComposeIT {
 
@@ -73,19 +77,8 @@ class ComposeIT {
     }
 
     @Test
-    void aRecordBroadcastOverHttpsCanBeReadOnAnotherDaemon(@TempDir Path directory) throws Exception {
-        String token = compose.run(
-                "run",
-                "--rm",
-                "-T",
-                "init",
-                "token",
-                "--as",
-                "web",
-                "--allow",
-                "write greetings",
-                "--access-file",
-                "/credentials/access");
+    void aGrantedTokenBroadcastsOverHttpsUntilItIsRevoked(@TempDir Path directory) throws Exception {
+        String token = compose.run("run", "--rm", "-T", "admin", "access", "grant", "web", "--allow=write greetings");
         String bearer = Token.read(Files.writeString(directory.resolve("web.token"), token))
                 .bearer();
         String daemon = compose.daemons().getFirst();
@@ -101,9 +94,20 @@ class ComposeIT {
             assertThat(status(client, request, "http://" + target)).isEqualTo(403);
             assertThat(status(client, HttpRequest.newBuilder(), "http://" + address + "/"))
                     .isEqualTo(307);
+
+            compose.run("run", "--rm", "-T", "admin", "access", "revoke", "web");
+            assertThat(status(client, request, "https://" + target)).isEqualTo(401);
         }
         await("the record at another")
                 .until(() -> compose.rumor(4, "read", "--topic", "greetings").equals("hello"));
+    }
+
+    @Test
+    void noDaemonMountsTheAdminToken() {
+        assertThat(Docker.run(
+                        "inspect", "--format={{.Mounts}}", compose.daemons().getFirst()))
+                .contains("credentials")
+                .doesNotContain("admin-token");
     }
 
     private static int status(HttpClient client, HttpRequest.Builder request, String url) throws Exception {
@@ -124,8 +128,10 @@ class ComposeIT {
         }
     }
 
-    /// Some queries have data only while all daemons run, others only while one is missing.
+    /// Some queries have data only while all daemons run, others only while one is missing. This test kills a
+    /// daemon, so it comes last.
     @Test
+    @Order(Integer.MAX_VALUE)
     void allQueriesOfTheDashboardsAndAlertsHaveData() {
         List<String> daemons = compose.daemons();
         List<GrafanaDashboard.Query> queries = new ArrayList<>();

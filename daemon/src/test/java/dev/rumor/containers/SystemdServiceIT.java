@@ -112,18 +112,28 @@ class SystemdServiceIT {
     }
 
     @Test
-    void theDocumentedStepsRunTheScriptChecksOfAConsulAgent() {
+    void theDocumentedStepsGrantAccessAndRunTheScriptChecksOfAConsulAgent() {
         sh(CONSUL_DIRECTORY);
         sh("dpkg --install /packages/rumor_*_amd64.deb");
-        DocumentationPage.read("docs/systemd.md")
-                .blocks("sh")
-                .filter(block -> block.text().contains("/etc/consul.d"))
-                .forEach(block -> sh("set -e\n" + block.text().replace("sudo ", "")));
+        runDocumented("rumor token");
+        await().untilAsserted(() -> assertThat(sh("cat /var/log/rumor")).contains("reloaded /etc/rumor/access"));
+        runDocumented("rumor access grant");
+        sh("test -s ops.token && runuser -u rumor -- test ! -r ops.token");
+        sh("rumor list --token-file web.token && rumor access revoke web --token-file ops.token");
+        assertThat(sh("! rumor list --token-file web.token 2>&1")).contains("revoked");
 
+        runDocumented("/etc/consul.d");
         await().ignoreException(Docker.CommandFailedException.class)
                 .untilAsserted(() -> assertThat(sh("rumor service list"))
                         .containsPattern("disk .* passing")
                         .containsPattern("process .* passing"));
+    }
+
+    private void runDocumented(String content) {
+        DocumentationPage.read("docs/systemd.md")
+                .blocks("sh")
+                .filter(block -> block.text().contains(content))
+                .forEach(block -> sh("set -e\n" + block.text().replace("sudo ", "")));
     }
 
     private String sh(String script) {

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.DaemonProcess;
-import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
+import dev.rumor.docs.DocumentationPage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -28,12 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class HelmIT {
 
-    private final Token token = Token.generate("web", Token.Trust.ofKeys(List.of()));
     private final List<Integer> ports = DaemonProcess.freePorts(2);
     private final List<Integer> httpPorts = DaemonProcess.freePorts(2);
 
     @TempDir
     private Path directory;
+
+    private String bearer = "none";
 
     @Test
     void theApiServerAcceptsBothFormsWithAndWithoutHelm() throws IOException {
@@ -145,11 +146,13 @@ class HelmIT {
     }
 
     @Test
-    void aNodeOfTheDaemonSetIsReplacedWithoutAnEviction() throws IOException {
+    void aNodeOfTheDaemonSetIsReplacedWithoutAnEvictionAndFollowsTheGrants() throws IOException {
         try (DaemonProcess first = start("DaemonSet", 0);
                 DaemonProcess second = start("DaemonSet", 1)) {
             awaitReady(first, 0);
             awaitReady(second, 1);
+            grant();
+            shell("rumor access change web --allow 'get * set *' --token-file ~/ops.token");
             assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a", "-XPUT", "-dblue"))
                     .endsWith(" 201");
             second.signal("TERM");
@@ -159,6 +162,9 @@ class HelmIT {
             awaitReady(second.start(), 1);
             assertThat(curl(1, "rumor-client.rumor.svc.cluster.local", "/v1/keys/a"))
                     .isEqualTo("blue 200");
+
+            shell("rumor access revoke web --token-file ~/ops.token");
+            assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a")).endsWith(" 401");
         }
     }
 
@@ -166,6 +172,7 @@ class HelmIT {
     void theStatefulSetAnswersUnderTheNamesThatOtherNamespacesUse() throws IOException {
         try (DaemonProcess daemon = start("StatefulSet", 0)) {
             awaitReady(daemon, 0);
+            grant();
             for (String service : List.of("rumor-client", "rumor", "n0.rumor")) {
                 for (String suffix : List.of(".rumor", ".rumor.svc", ".rumor.svc.cluster.local.")) {
                     assertThat(curl(0, service + suffix + ":7500", "/v1/keys")).endsWith("200");
@@ -177,9 +184,10 @@ class HelmIT {
 
     /// Replaces only the addresses and the paths, which exist only in a pod.
     private DaemonProcess start(String kind, int index) throws IOException {
+        Path credentials = directory.resolve("rumor-credentials");
         if (index == 0) {
-            Files.writeString(directory.resolve("cluster.secret"), ClusterSecrets.generate());
-            Files.writeString(directory.resolve("access"), "web get * set *\nweb token " + token.id());
+            runDocumented("rumor init");
+            assertThat(credentials.toFile().list()).containsExactlyInAnyOrder("cluster.secret", "access");
         }
         Map<String, String> settings = settings(render("kind: " + kind), "n" + index);
         assertThat(settings.remove("seeds")).isEqualTo("rumor:7400");
@@ -187,10 +195,36 @@ class HelmIT {
                 .startsWith("n" + index);
         settings.put("http", "127.0.0.1:" + httpPorts.get(index));
         String[] options = settings.entrySet().stream()
-                .map(each -> "--" + each.getKey() + "=" + each.getValue().replace("/credentials", "" + directory))
+                .map(each -> "--" + each.getKey() + "=" + each.getValue().replace("/credentials", "" + credentials))
                 .toArray(String[]::new);
         return new DaemonProcess(directory, "n" + index, ports.get(index), ports.subList(0, index + 1), options)
                 .start();
+    }
+
+    private void grant() throws IOException {
+        runDocumented("rumor access grant");
+        bearer = Token.read(directory.resolve("web.token")).bearer();
+    }
+
+    /// Runs a block of the guide, without the lines that need Kubernetes.
+    private void runDocumented(String content) {
+        DocumentationPage.read("docs/kubernetes.md")
+                .blocks("sh")
+                .filter(block -> block.text().contains(content))
+                .forEach(block -> shell(block.text().replaceAll("(?m)^(kubectl|helm) .*", "")));
+    }
+
+    /// The first daemon replaces the forwarded port.
+    private void shell(String script) {
+        ExternalTool.required("env")
+                .run(
+                        script,
+                        "HOME=" + directory,
+                        "JAVA_HOME=" + System.getProperty("java.home"),
+                        "PATH=" + Checkout.ROOT + ":" + System.getenv("PATH"),
+                        "RUMOR_NODE=127.0.0.1:" + ports.getFirst(),
+                        "bash",
+                        "-e");
     }
 
     private void awaitReady(DaemonProcess daemon, int index) {
@@ -205,7 +239,7 @@ class HelmIT {
     private String curl(int index, String host, String path, String... more) {
         List<String> arguments = new ArrayList<>(List.of(more));
         arguments.addAll(List.of("-sS", "--noproxy", "*", "-w", " %{http_code}", "-H", "Host: " + host));
-        arguments.addAll(List.of("--oauth2-bearer", token.bearer(), "http://127.0.0.1:" + httpPorts.get(index) + path));
+        arguments.addAll(List.of("--oauth2-bearer", bearer, "http://127.0.0.1:" + httpPorts.get(index) + path));
         return ExternalTool.required("curl").run("", arguments.toArray(String[]::new));
     }
 
