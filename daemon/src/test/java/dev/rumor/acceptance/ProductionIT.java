@@ -104,7 +104,8 @@ class ProductionIT {
                 start(
                         "n4",
                         "rumor daemon --secret-file cluster.secret --access-file access --data-dir data"
-                                + " --listen 10.0.0.4:7400 --seeds 10.0.0.1 --http 0.0.0.0:7500 --consul-http 127.0.0.1:8500"),
+                                + " --listen 10.0.0.4:7400 --seeds 10.0.0.1"
+                                + " --http 0.0.0.0:7500 --consul-http 127.0.0.1:8500"),
                 " ready on ");
         List<Program> programs = List.of(
                 start("n4", "env SSL_CERT_FILE=data/https.crt python3 follow.py https://10.0.0.4:7500 shop/"),
