@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
             MemoryTrial.class,
             ModelComparison.class,
             HttpReadersTrial.class,
+            TokenCostTrial.class,
             UsageCostTrial.class,
             WriteCostTrial.class
         })

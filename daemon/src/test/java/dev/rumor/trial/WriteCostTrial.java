@@ -8,11 +8,9 @@ import dev.rumor.client.Credentials;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
-import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.state.deletions.Deletions;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,18 +79,11 @@ final class WriteCostTrial implements Callable<Integer> {
     }
 
     /// The cluster begins with many deleted keys, because each write looks for its key among them.
-    private static RumorClient start(Processes processes) throws IOException, InterruptedException {
+    private static RumorClient start(Processes processes) throws IOException {
         Path directory = processes.directory();
-        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        Path access = directory.resolve("access");
-        Path token = directory.resolve("token");
-        String[] command = {"token", "--as=ops", "--allow=admin", "--secret-file=" + secret, "--access-file=" + access};
-        Process process = processes.start(processes.rumor(), Redirect.to(token.toFile()), command);
-        if (process.waitFor() != 0) {
-            throw new IOException("cannot create a token: " + processes.lastError(process));
-        }
-        Map<String, String> settings = new HashMap<>(
-                Map.of("listen", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
+        AdminFiles files = AdminFiles.create(directory);
+        Map<String, String> settings = new HashMap<>(files.settings());
+        settings.put("listen", "127.0.0.1:0");
         for (String name : List.of("n1", "n2")) {
             settings.putAll(
                     Map.of("name", name, "data-dir", directory.resolve(name).toString()));
@@ -100,7 +91,8 @@ final class WriteCostTrial implements Callable<Integer> {
                     "seeds", processes.startDaemon(settings).address().toString());
         }
         RumorClient client = RumorClient.connect(
-                Address.parse(settings.get("seeds")), new ConnectOptions(TestTimeout.LIMIT, Credentials.token(token)));
+                Address.parse(settings.get("seeds")),
+                new ConnectOptions(TestTimeout.LIMIT, Credentials.token(files.token())));
         for (int first = 0; first < Deletions.KEPT; first += BATCH) {
             client.write(
                     LongStream.range(first, first + BATCH)
