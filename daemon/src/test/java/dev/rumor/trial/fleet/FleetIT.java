@@ -17,8 +17,8 @@ import picocli.CommandLine;
 class FleetIT {
 
     @Test
-    void deadHostsDisappearAndHealthyOnesStay() {
-        run("power-loss", "hub", "seed-returns", "rack-power-loss");
+    void deadHostsDisappearHealthyOnesStayAndRevocationsHold() {
+        run("power-loss", "hub", "missed-revocation", "new-member", "revocation", "seed-returns", "rack-power-loss");
     }
 
     @Test

@@ -133,6 +133,9 @@ public final class FleetTrial implements Callable<Integer> {
         if (rows.isEmpty()) {
             throw usage("none of these --rows belongs to these --clusters");
         }
+        if (secret == Secret.WITHOUT && rows.stream().noneMatch(row -> row.appliesTo(Variant.OPEN))) {
+            throw usage("these --rows need a secret; use --secret with");
+        }
         if (members < Layout.SMALLEST_FLEET) {
             throw usage("--members must be at least " + Layout.SMALLEST_FLEET + ", not " + members);
         }

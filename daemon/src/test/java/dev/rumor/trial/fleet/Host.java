@@ -3,6 +3,7 @@ package dev.rumor.trial.fleet;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import java.io.IOException;
@@ -76,12 +77,19 @@ abstract class Host {
         Credentials credentials = installation.variant() == Variant.SECURED
                 ? Credentials.token(installation.data(member).resolve("local.token"))
                 : null;
+        return connect(member, credentials);
+    }
+
+    /// Does not repeat an attempt that the member has refused.
+    RumorClient connect(String member, Credentials credentials) {
         Address node = new Address(address(), port(member));
         for (int attempt = 1; ; attempt++) {
             try {
                 return RumorClient.connect(node, new ConnectOptions(Timing.LIMIT, credentials));
             } catch (RumorException failure) {
-                if (attempt == CONNECT_ATTEMPTS) {
+                if (attempt == CONNECT_ATTEMPTS
+                        || failure.code() == ErrorCode.DENIED
+                        || failure.code() == ErrorCode.NOT_READY) {
                     throw failure;
                 }
             }

@@ -1,10 +1,9 @@
 package dev.rumor.trial.fleet;
 
-import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.trial.AdminFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,27 +11,26 @@ import java.util.Map;
 /// The program and the files that all hosts of one cluster use.
 ///
 /// @param program the checkout of Rumor, or the program of Consul
-record Installation(Variant variant, Path program, Path directory, Path logs) {
+record Installation(Variant variant, Path program, Path directory, Path logs, AdminFiles admin) {
 
     /// Each member has one instance of this service.
     static final String SERVICE = "web";
 
     static Installation create(Variant variant, Path program, Path directory, Path logs) throws IOException {
-        Installation installation = new Installation(variant, program, directory, logs);
+        AdminFiles admin = AdminFiles.create(Files.createDirectories(directory));
+        Installation installation = new Installation(variant, program, directory, logs, admin);
         Files.createDirectories(logs);
         Files.writeString(
                 Files.createDirectories(installation.services()).resolve(SERVICE + ".json"),
                 "{\"service\": {\"name\": \"" + SERVICE + "\", \"port\": 80}}");
-        Files.writeString(installation.secret(), ClusterSecrets.generate());
-        Files.setPosixFilePermissions(installation.secret(), PosixFilePermissions.fromString("rw-------"));
         return installation;
     }
 
     /// Has the same secret and service files, and its own data and logs.
     Installation copy(String name) throws IOException, InterruptedException {
         Path target = Files.createDirectories(directory.resolve(name));
-        Commands.run("", List.of("cp", "-a", secret().toString(), services().toString(), target.toString()));
-        return new Installation(variant, program, target, Files.createDirectories(logs.resolve(name)));
+        Commands.run("", List.of("cp", "-a", services().toString(), target.toString()));
+        return new Installation(variant, program, target, Files.createDirectories(logs.resolve(name)), admin);
     }
 
     /// Rumor and Consul read the same service file.
@@ -51,7 +49,7 @@ record Installation(Variant variant, Path program, Path directory, Path logs) {
         settings.put("listen", listen);
         settings.put("data-dir", data(member).toString());
         if (variant == Variant.SECURED) {
-            settings.put("secret-file", secret().toString());
+            settings.putAll(admin.settings());
         } else {
             settings.put("insecure", "true");
         }
@@ -59,9 +57,5 @@ record Installation(Variant variant, Path program, Path directory, Path logs) {
             settings.put("seeds", String.join(",", seeds));
         }
         return settings;
-    }
-
-    private Path secret() {
-        return directory.resolve("secret");
     }
 }

@@ -38,8 +38,18 @@ enum Row {
             "daemons restart while a host is dead",
             PowerRows::restartsBesideDeadHost,
             Target.of("never listed")),
+    MISSED_REVOCATION(
+            FIVE_HOSTS,
+            "a host that was cut off honours a revocation",
+            AccessRows::cutOff,
+            Target.of("0.5 s, no later value", 0.5, 0.0)),
     STALLED_DISK(FIVE_HOSTS, "a disk stalls under load", LoadRows::stalledDisk, NO_LOSS),
     FLOOD(FIVE_HOSTS, "a flood of records", LoadRows::flood, NO_LOSS),
+    NEW_MEMBER(
+            FIVE_HOSTS,
+            "a new member accepts grants",
+            AccessRows::newMember,
+            Target.of("only when it is synchronised")),
 
     FULL_DISK(SICK_HOST, "its disk is full", SickHostRows::fullDisk, SickHost.TARGET),
     HANGING_DISK(SICK_HOST, "its disk hangs", SickHostRows::hangingDisk, SickHost.TARGET),
@@ -64,6 +74,7 @@ enum Row {
             Target.of("stable after 60 s, no loss", 60.0)),
 
     IDLE(FLEET, "cost of an idle member", IdleRow::measure, Target.of("2 kB/s, 0.5 % of a core", 2.0, 0.5)),
+    REVOCATION(FLEET, "a revocation holds on all members", AccessRows::revocation, Target.of("2 s", 2.0)),
     FLEET_POWER_LOSS(
             FLEET,
             "a host loses power: gone everywhere",
@@ -106,6 +117,7 @@ enum Row {
     record Effort(int seconds, int kills) {}
 
     private static final Set<Row> WITH_CONSUL = EnumSet.of(POWER_LOSS, BROKEN_LINK, GATEWAY, HUB);
+    private static final Set<Row> ONLY_SECURED = EnumSet.of(MISSED_REVOCATION, NEW_MEMBER, REVOCATION);
 
     final Layout layout;
     final String title;
@@ -120,7 +132,11 @@ enum Row {
     }
 
     boolean appliesTo(Variant variant) {
-        return variant != Variant.CONSUL || WITH_CONSUL.contains(this);
+        return switch (variant) {
+            case OPEN -> !ONLY_SECURED.contains(this);
+            case SECURED -> true;
+            case CONSUL -> WITH_CONSUL.contains(this);
+        };
     }
 
     /// Most rows wait, so several clusters can run them at the same time.

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The checks that all [SickHostRows] share. The other daemons write, and their DNS is recorded, until it is closed.
 @NullMarked
@@ -46,6 +47,9 @@ final class SickHost implements AutoCloseable {
     private double slowestRemoval;
     private int ballast;
 
+    /// Null without a secret.
+    private final @Nullable Grant grant;
+
     /// Since when no other daemon has listed the failed instance.
     private long gone;
 
@@ -56,6 +60,7 @@ final class SickHost implements AutoCloseable {
         doctor = new Doctor(others.getLast(), daemon);
         fragile = record(Applications.FRAGILE, "SRV");
         repairInstance();
+        grant = cluster.variant() == Variant.SECURED ? new Grant(cluster) : null;
         writes = new SteadyWrites(others, WRITE_INTERVAL);
     }
 
@@ -102,6 +107,14 @@ final class SickHost implements AutoCloseable {
         long nanos = views.nanosUntilGone(dead, observers, failed)
                 .orElseThrow(() -> new IOException("the failed instance has returned"));
         slowestRemoval = Math.max(slowestRemoval, Timing.seconds(nanos));
+    }
+
+    /// Revokes a token from before the fault, which the sick host must then refuse.
+    void revoke() throws IOException {
+        if (grant != null) {
+            grant.revokeDespite(daemon);
+            grant.require(daemon.member(), Grant.Answer.REVOKED);
+        }
     }
 
     void repairInstance() throws IOException, InterruptedException {
@@ -151,6 +164,9 @@ final class SickHost implements AutoCloseable {
         require(this::acceptsNewKey, daemon.name + " still refuses new keys");
         awaitWriteOf(daemon);
         double recovery = Timing.secondsSince(ended);
+        if (grant != null) {
+            grant.revoke(); // all members can save it now
+        }
         Outcome staysGone = neverListed(fragile, daemon.name, gone, "the failed instance again");
         repairInstance();
         return Outcome.correct("gone after " + Timing.text(slowestRemoval), slowestRemoval)

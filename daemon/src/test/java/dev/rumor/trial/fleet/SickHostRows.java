@@ -35,7 +35,16 @@ final class SickHostRows {
 
     static Outcome fullDisk(Cluster cluster, Effort effort) throws IOException, InterruptedException {
         try (SickHost sick = new SickHost(cluster)) {
-            return badDisk(sick, new SmallDisk(sick.daemon).fill(), "full");
+            SmallDisk disk = new SmallDisk(sick.daemon);
+            Path cause = disk.fill();
+            try {
+                checkBadDisk(sick, "full");
+                disk.fill(); // takes the space that the daemon has freed
+                sick.revoke();
+            } finally {
+                Files.delete(cause);
+            }
+            return recoverWithoutLoss(sick, "disk");
         }
     }
 
@@ -44,6 +53,7 @@ final class SickHostRows {
             Path cause = SystemFaults.of(sick.daemon).begin(Fault.HANGING_DISK);
             try {
                 checkFault(sick, "disk", "hang"); // the instance fails before the daemon can know of the fault
+                sick.revoke();
             } finally {
                 Files.delete(cause);
             }
@@ -53,19 +63,20 @@ final class SickHostRows {
 
     static Outcome readOnlyDisk(Cluster cluster, Effort effort) throws IOException, InterruptedException {
         try (SickHost sick = new SickHost(cluster)) {
-            return badDisk(sick, SystemFaults.of(sick.daemon).begin(Fault.READ_ONLY_DISK), "read-only");
+            Path cause = SystemFaults.of(sick.daemon).begin(Fault.READ_ONLY_DISK);
+            try {
+                checkBadDisk(sick, "read-only");
+                sick.revoke();
+            } finally {
+                Files.delete(cause);
+            }
+            return recoverWithoutLoss(sick, "disk");
         }
     }
 
-    /// @param cause the file whose deletion ends the fault
-    private static Outcome badDisk(SickHost sick, Path cause, String words) throws IOException, InterruptedException {
-        try {
-            writeUntilFailure(sick.daemon);
-            checkFault(sick, "disk", words);
-        } finally {
-            Files.delete(cause);
-        }
-        return recoverWithoutLoss(sick, "disk");
+    private static void checkBadDisk(SickHost sick, String words) throws IOException, InterruptedException {
+        writeUntilFailure(sick.daemon);
+        checkFault(sick, "disk", words);
     }
 
     /// Uses up the space that the log has allocated, and proves that the fault has an effect.
@@ -101,6 +112,7 @@ final class SickHostRows {
                 sick.daemon.restartWithHeap(SMALL_HEAP);
                 awaitTooSmall(sick.daemon);
                 checkFault(sick, "capacity", "");
+                sick.revoke();
             } finally {
                 sick.daemon.restartWithHeap(Daemon.HEAP);
             }
@@ -121,6 +133,7 @@ final class SickHostRows {
             sick.writeOnOthers(TOO_MANY_MIB);
             awaitTooSmall(sick.daemon);
             checkFault(sick, "capacity", "");
+            sick.revoke();
             sick.deleteBallast();
             return recoverWithoutLoss(sick, "capacity");
         }
