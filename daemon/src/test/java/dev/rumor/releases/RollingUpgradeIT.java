@@ -2,10 +2,12 @@ package dev.rumor.releases;
 
 import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +130,7 @@ class RollingUpgradeIT {
                 .doesNotContain("late_write", "deletions");
     }
 
-    private void upgradeWithOneDowngrade() {
+    private void upgradeWithOneDowngrade() throws IOException {
         startClients();
 
         hosts.forEach(host -> restart(host, CURRENT, "--max-cluster-version=" + old.version()));
@@ -145,6 +147,10 @@ class RollingUpgradeIT {
                 .until(() ->
                         new HashSet<>(cluster.query(old, downgraded, JavaClient::records)).containsAll(recordsSoFar));
 
+        boolean checksAccess = old.version().equals("0.4");
+        if (checksAccess) {
+            assertAccessCommandsName(downgraded);
+        }
         restart(downgraded, CURRENT);
         cluster.awaitVersion(hosts, Release.CURRENT_CLUSTER_VERSION, List.of());
         awaitWrites(hosts);
@@ -155,6 +161,37 @@ class RollingUpgradeIT {
         assertAllHaveTheKeys();
         assertAllHaveTheRecords();
         assertNoWarningAboutDeletions();
+        if (checksAccess) {
+            assertGrantWorksAt(downgraded);
+        }
+    }
+
+    /// The writers of both releases use the token `test` of the access file.
+    private void assertAccessCommandsName(Host oldMember) {
+        for (String command : List.of("grant ci --allow=metrics", "list", "revoke test")) {
+            assertAccessIsRefused(hosts.getFirst(), command, "upgrade " + oldMember.name());
+        }
+        assertAccessIsRefused(oldMember, "list", "upgrade");
+        awaitWrites(hosts);
+    }
+
+    private void assertAccessIsRefused(Host asked, String command, String reason) {
+        Program refused = cluster.startCommand(CURRENT, List.of(asked), ("access " + command).split(" "));
+        assertThat(refused.exitCode()).as(command).isOne();
+        assertThat(String.join("\n", refused.errorLines())).contains(reason);
+        assertThat(refused.outputLines()).isEmpty();
+    }
+
+    private void assertGrantWorksAt(Host upgraded) throws IOException {
+        Path token = Files.write(
+                directory.resolve("ci.token"),
+                cluster.run(CURRENT, hosts.getFirst(), "access", "grant", "ci", "--allow=set ci/"));
+        for (Release release : List.of(old, CURRENT)) {
+            try (JavaClient client = cluster.connect(release, upgraded, token)) {
+                client.set("ci/release", release.version());
+                assertThatThrownBy(() -> client.set("other", "1")).hasMessageContaining("lacks the right 'set'");
+            }
+        }
     }
 
     private void startClients() {

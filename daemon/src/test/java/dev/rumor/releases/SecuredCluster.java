@@ -55,7 +55,11 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     JavaClient connect(Release release, Host host) {
-        return new JavaClient(libraries.computeIfAbsent(release, Release::newClassLoader), host, token);
+        return connect(release, host, token);
+    }
+
+    JavaClient connect(Release release, Host host, Path tokenFile) {
+        return new JavaClient(libraries.computeIfAbsent(release, Release::newClassLoader), host, tokenFile);
     }
 
     void use(Release release, Host host, Consumer<JavaClient> action) {
