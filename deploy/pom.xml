@@ -278,7 +278,7 @@
               <target>
                 <copy todir="${portable}">
                   <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar native/** licenses/THIRD-PARTY.txt"
-                           excludes="lib/sqlite-jdbc-*.jar lib/preact-*.jar">
+                           excludes="lib/sqlite-jdbc-*.jar lib/preact-*.jar lib/bcprov-*.jar">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
                 </copy>
@@ -286,6 +286,12 @@
                      time of the build. -->
                 <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
+                </zip>
+                <!-- Rumor never installs the JCA provider of Bouncy Castle, and only that provider uses these packages. -->
+                <zip destfile="${portable}/lib/bcprov-jdk18on-${bouncycastle.version}.jar" filesonly="true">
+                  <zipfileset src="../daemon/target/lib/bcprov-jdk18on-${bouncycastle.version}.jar"
+                              excludes="**/pqc/jcajce/provider/** **/jcajce/provider/symmetric/**
+                                        **/jcajce/provider/digest/** **/jcajce/provider/keystore/**"/>
                 </zip>
                 <!-- The dashboard serves only two modules, and the image has a size limit. -->
                 <zip destfile="${portable}/lib/preact-${preact.version}.jar" filesonly="true">
