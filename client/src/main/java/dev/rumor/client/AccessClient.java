@@ -232,10 +232,10 @@ public final class AccessClient {
         return tokens.stream()
                 .filter(each -> each.node().isEmpty())
                 .findFirst()
-                .orElseThrow(
-                        () -> RumorException.of(
-                                ErrorCode.DENIED,
-                                "local.token and certificates cannot sign for other hosts; use --token-file with an admin token of the access file"));
+                .orElseThrow(() -> RumorException.of(
+                        ErrorCode.DENIED,
+                        "local.token and certificates cannot sign for other hosts;"
+                                + " use --token-file with an admin token of the access file"));
     }
 
     /// The token limits the ids, so that a compromised node cannot obtain a statement for another secret or authority.

@@ -118,11 +118,10 @@ final class AccessControl {
         // In the other order, the grants could arrive between the two calls.
         boolean awaitsGrants = security.awaitsGrants();
         return security.rightsOfBearer(header.substring(BEARER.length()).strip())
-                .orElseThrow(
-                        () -> awaitsGrants
-                                ? new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY)
-                                : unauthorized(
-                                        "unknown token: it is revoked or expired, or has neither a grant nor a line in the access file"));
+                .orElseThrow(() -> awaitsGrants
+                        ? new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY)
+                        : unauthorized("unknown token: it is revoked or expired,"
+                                + " or has neither a grant nor a line in the access file"));
     }
 
     /// Only pages are redirected. A program that followed a redirect would continue to send its token unencrypted.

@@ -43,7 +43,8 @@ public interface Dialect {
 
     /// Completes the error for a request without credentials.
     default String tokenAdvice() {
-        return "send the header 'Authorization: Bearer VALUE' with the bearer value of a token file, see 'rumor token'";
+        return "send the header 'Authorization: Bearer VALUE' with the bearer value of a token file,"
+                + " see 'rumor access'";
     }
 
     /// Completes the error for an unknown path.

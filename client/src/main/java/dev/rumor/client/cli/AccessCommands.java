@@ -69,13 +69,14 @@ final class AccessCommands {
                 commands,
                 "Grant and revoke access on all members.",
                 "",
-                "A change needs --token-file with an admin token of the access file.",
+                "A change needs --token-file with an admin token of the access file. Exit code 4 means that the"
+                        + " named members lack the change.",
                 "");
     }
 
     private CommandSpec defineGrant() {
         return define(withTerms(withName(
-                new CommandBuilder("grant", this::grant, "Print a new token that all members accept."),
+                new CommandBuilder("grant", this::grant, "Print a new token that all members accept. Needs --allow."),
                 "The name of the client.")));
     }
 

@@ -14,7 +14,7 @@ final class SecretCommand implements Callable<Integer> {
         "",
         "Save it in a file that only the daemon can read, copy the file to all hosts, and start the daemons with "
                 + "--secret-file FILE. They then encrypt all connections, and accept only nodes that have the secret. "
-                + "Clients need a token, see 'rumor token'.",
+                + "Clients need a token, see 'rumor access'.",
         "",
         "  umask 077; rumor secret > cluster.secret",
         ""

@@ -33,8 +33,8 @@ final class TokenCommand implements Callable<Integer> {
                 + "token if its access file has a line with the id of the token. The command adds this line to "
                 + "--access-file, or else prints it to standard error.",
         "",
-        "  rumor token --as web --allow 'read * get *' \\",
-        "    --secret-file cluster.secret --access-file access > web.token",
+        "  rumor token --as ops --allow admin \\",
+        "    --secret-file cluster.secret --access-file access > ops.token",
         "",
         "The token lets the client recognise the daemons, so the command needs --secret-file or --tls-ca. The token "
                 + "does not contain the secret.",

@@ -51,7 +51,8 @@ final class AccessFindings {
             findings.add(warning(
                     member,
                     "the signer of the statements about " + ClusterFindings.names(orphaned)
-                            + " is no longer an admin, so its grants do not count, and new members miss its revocations",
+                            + " is no longer an admin, so its grants do not count,"
+                            + " and new members miss its revocations",
                     "correct the access file, or run 'rumor access sign' with this member as --node"));
         }
         if (!expiring.isEmpty()) {

@@ -1,8 +1,8 @@
 package dev.rumor.history;
 
-import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.Timestamps;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaEffect;

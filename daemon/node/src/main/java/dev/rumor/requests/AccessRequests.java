@@ -54,7 +54,8 @@ record AccessRequests(NodeRequests parts, Principal client) {
         if (security == null) {
             throw new NodeException(
                     ErrorCode.INVALID,
-                    "this node runs without security, so it has no tokens; start it with --secret-file and --access-file");
+                    "this node runs without security, so it has no tokens;"
+                            + " start it with --secret-file and --access-file");
         }
         return security;
     }

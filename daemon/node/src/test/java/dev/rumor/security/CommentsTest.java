@@ -61,7 +61,7 @@ class CommentsTest extends SecuredNodes {
         Token token = Token.generate("web", Token.Trust.ofKeys(List.of()));
         String text = "\uFEFF# clients\r\n  # web admin\r\n\tweb read * # admin\r\nweb token " + token.id() + " #\r\n";
         AccessRules access = AccessRules.read(Files.writeString(file("access"), text));
-        assertThat(access.ofBearerHash(Token.bearerHash(token.bearer())))
+        assertThat(access.keyOfBearerHash(Token.bearerHash(token.bearer())).flatMap(access::ofKey))
                 .hasValueSatisfying(rights -> assertThat(rights.isAdmin()).isFalse());
     }
 }

@@ -63,7 +63,8 @@ record AgentProtection(AgentConfig config, MigrationReport report) {
         report.add(
                 Kind.NOTE,
                 "the agent is protected (" + String.join(", ", signs) + "): create cluster.secret and access"
-                        + " once with 'rumor init .', and copy them to all hosts");
+                        + " once with 'rumor init DIR --as ops --allow admin --token-file ops.token',"
+                        + " and copy them to all hosts");
         if (hasOpenApi) {
             report.set("consul-loopback-rights", OPEN_API);
             report.add(
@@ -73,7 +74,8 @@ record AgentProtection(AgentConfig config, MigrationReport report) {
         } else {
             report.add(
                     Kind.NOTE,
-                    "Consul's tokens and certificates are not valid in Rumor: each program needs a 'rumor token'");
+                    "Consul's tokens and certificates are not valid in Rumor:"
+                            + " each program needs a 'rumor access grant'");
             report.get("dns")
                     .ifPresent(_ -> report.add(Kind.NOTE, "DNS has no tokens: it shows all services and members"));
         }

@@ -63,7 +63,7 @@ public record ConsulDialect(Optional<Rights> loopbackRights) implements Dialect 
 
     @Override
     public String tokenAdvice() {
-        return "use the bearer value of a token file as the Consul token, see 'rumor token'; or allow programs on"
+        return "use the bearer value of a token file as the Consul token, see 'rumor access'; or allow programs on"
                 + " this host with --consul-loopback-rights";
     }
 

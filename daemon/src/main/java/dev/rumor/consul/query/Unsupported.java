@@ -21,7 +21,7 @@ public final class Unsupported {
 
     public static void addTo(RouteTable routes) {
         add(routes, LOCKS, "/session");
-        add(routes, "Rumor has its own tokens and rights; use 'rumor token'", "/acl", "/agent/token");
+        add(routes, "Rumor has its own tokens and rights; use 'rumor access'", "/acl", "/agent/token");
         add(
                 routes,
                 "Rumor has no service mesh and no configuration entries",

@@ -1629,7 +1629,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: The `bearer` value in a token file, see `rumor token`.
+      description: The `bearer` value in a token file, see `rumor access grant`.
     certificate:
       type: mutualTLS
       description: A client certificate, if the node uses `--tls-ca`.

@@ -34,7 +34,8 @@ public final class CredentialOptions {
                 command,
                 "--token-file",
                 TOKEN,
-                "The token of this client, see 'rumor token'. Not needed if you can read the node's data directory.");
+                "The token of this client, see 'rumor access'. Most commands need none if you can read the node's"
+                        + " data directory.");
         add(command, "--client-cert", CERTIFICATE, "The certificate of this client, instead of a token.");
         add(command, "--client-key", KEY, "The private key for --client-cert.");
         add(command, "--client-ca", AUTHORITY, "The authorities of the nodes, for --client-cert.");

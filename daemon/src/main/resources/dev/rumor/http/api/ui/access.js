@@ -63,7 +63,7 @@ export function SignIn({ refusal }) {
     <header><h1>rumor</h1></header>
     <main><${Card} id="sign-in" title="Sign in">
       <form ref=${useFocus()} onSubmit=${submit}>
-        <p class="soft">This node requires a token. Create one with <code>rumor token</code>, and paste only${" "}
+        <p class="soft">This node requires a token. Create one with <code>rumor access</code>, and paste only${" "}
           the <code>bearer</code> value of the token file. The page keeps it until you close this tab.</p>
         <div class="row">
           <input id="token" type="password" aria-label="Token" placeholder="token" required autocomplete="off" />
