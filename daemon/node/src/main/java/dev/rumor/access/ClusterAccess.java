@@ -150,7 +150,7 @@ public final class ClusterAccess {
 
     /// Call this method before the keys use the link, so that a new node learns in time that it must wait.
     public void linked(long link, String member) {
-        sync.linked(link, member);
+        sync.linked(link, member, isSettled);
     }
 
     /// Call this method after the node has handled the event.

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// different statements.
 final class StatementSync {
 
-    /// A page ends with the bucket that reaches this size. The event loop of the receiver verifies it at once.
-    private static final int PAGE_STATEMENTS = 64;
+    /// A page ends with the bucket that reaches this size.
+    private static final int PAGE_STATEMENTS = 1_024;
+    /// The same for the buckets that the receiver lacks, because its event loop verifies each of their statements.
+    private static final int NEW_STATEMENTS = 64;
     /// A node pulls from one member at a time, because most have the same news. A slow member delays the next pull
     /// only by this time.
     private static final Duration TURN = Duration.ofMillis(500);
@@ -90,9 +92,15 @@ final class StatementSync {
                 .anyMatch(each -> each.last.isReady() && !each.last.hash().equals(hash));
     }
 
-    void linked(long link, String member) {
-        if (peers.putIfAbsent(link, new Peer(link, member)) == null) {
+    /// @param pullsAtOnce whether the node serves clients already. Its pull then precedes its requests for records, so
+    ///     the revocations that it has missed arrive before the values that were written after them
+    void linked(long link, String member, boolean pullsAtOnce) {
+        Peer peer = new Peer(link, member);
+        if (peers.putIfAbsent(link, peer) == null) {
             owner.send(List.of(link), own);
+            if (pullsAtOnce) {
+                pull(peer, 0);
+            }
         }
     }
 
@@ -139,9 +147,10 @@ final class StatementSync {
     }
 
     private void note(Peer peer, Announcement announcement) {
+        boolean isPulled = !peer.hasAnnounced && peer.position >= 0;
         peer.last = announcement;
         peer.hasAnnounced = true;
-        if (announcement.isReady()) {
+        if (announcement.isReady() && !isPulled) {
             due.add(peer);
             startTurn();
         } else {
@@ -195,9 +204,10 @@ final class StatementSync {
         List<Long> hashes = statements.bucketHashes();
         List<AccessStatement> page = new ArrayList<>();
         int next = pull.fromBucket();
-        for (; next < BUCKETS && page.size() < PAGE_STATEMENTS; next++) {
+        for (int news = 0; next < BUCKETS && page.size() < PAGE_STATEMENTS && news < NEW_STATEMENTS; next++) {
             if (!hashes.get(next).equals(pull.hashes().get(next))) {
                 page.addAll(statements.bucket(next));
+                news += pull.hashes().get(next) == 0 ? statements.bucket(next).size() : 0;
             }
         }
         return new Page(page, next);

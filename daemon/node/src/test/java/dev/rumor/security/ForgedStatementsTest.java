@@ -75,6 +75,9 @@ class ForgedStatementsTest extends GrantingNodes {
         // A compromised node can offer the key of another client when an admin revokes a name.
         List.of(writer, narrowed).forEach(each -> invalid.add(signer(ops).revoke(key(each), "revoked", true)));
         connectMember(node);
+        // The pull precedes each message with which the node could get newer keys.
+        assertThat(next()).isInstanceOf(Message.AccessSync.class);
+        send(new Page(List.of(), AccessCodec.BUCKETS));
         for (AccessStatement each : invalid) {
             serve(List.of(each));
             push(each);

@@ -67,6 +67,9 @@ final class AccessRows {
         long caughtUp = System.nanoTime();
         double delay = Timing.seconds(Math.max(0, watch.join() - caughtUp));
         grant.require(host.member(), REVOKED);
+        if (grant.values.intValue() > 0) {
+            return Outcome.wrong("the revoked client has read a later value");
+        }
         return Outcome.correct(
                 Timing.text(delay) + " after it has caught up; later values read: " + grant.values,
                 delay,
