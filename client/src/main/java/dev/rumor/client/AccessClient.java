@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -76,16 +77,31 @@ public final class AccessClient {
         return new Granted(token.encode(), token.bearer(), submit(List.of(signer.grant(token, rights, expires)), ""));
     }
 
-    /// Returns the grant that [#change] would replace: the active one, or else the newest that has expired.
-    public AccessEntry grantOf(String name) {
-        return grantIn(find(name), name).entry();
+    /// Replaces a grant with a new one for the same token: the active grant, or else the newest that has expired.
+    public AccessResult change(String name, String rights, Optional<Instant> expires) {
+        return replace(name, (signer, old) -> signer.replace(old, rights, expires));
     }
 
-    /// Replaces a grant with a new one for the same token.
-    public AccessResult change(String name, String rights, Optional<Instant> expires) {
+    /// Like [#change], but keeps the expiry.
+    public AccessResult changeRights(String name, String rights) {
+        return replace(name, (signer, old) -> {
+            if (old.hasExpired(System.currentTimeMillis())) {
+                throw invalid("the grant of '" + name + "' has expired; change its expiry too");
+            }
+            return signer.replace(old, rights, old.expires());
+        });
+    }
+
+    /// Like [#change], but keeps the rights.
+    public AccessResult changeExpiry(String name, Optional<Instant> expires) {
+        return replace(name, (signer, old) -> signer.replace(old, old.rightsText(), expires));
+    }
+
+    /// The terms that remain come from the statement that the signer verifies, so the node cannot choose them.
+    private AccessResult replace(String name, BiFunction<StatementSigner, AccessStatement, AccessStatement> edit) {
         AccessList known = find(name);
-        return submit(
-                List.of(signer(known).replace(grantIn(known, name).statement().orElseThrow(), rights, expires)), "");
+        AccessStatement old = grantIn(known, name).statement().orElseThrow();
+        return submit(List.of(edit.apply(signer(known), old)), "");
     }
 
     private static Row grantIn(AccessList known, String name) {

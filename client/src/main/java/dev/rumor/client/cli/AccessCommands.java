@@ -174,18 +174,14 @@ final class AccessCommands {
 
     private int change() {
         require(!rights.isEmpty() || lifetime.isPresent(), "change needs --allow or --expires");
-        return run(access -> {
-            AccessEntry old = access.grantOf(name);
-            require(
-                    lifetime.isPresent() || !old.state().equals(AccessEntry.EXPIRED),
-                    "the grant has expired; add --expires");
-            return report(
-                    "changed " + old.name(),
-                    access.change(
-                            name,
-                            rights.isEmpty() ? old.rights() : rights,
-                            lifetime.isPresent() ? expiry() : old.expires()));
-        });
+        return run(access -> report("changed " + name, change(access)));
+    }
+
+    private AccessResult change(AccessClient access) {
+        if (rights.isEmpty()) {
+            return access.changeExpiry(name, expiry());
+        }
+        return lifetime.isEmpty() ? access.changeRights(name, rights) : access.change(name, rights, expiry());
     }
 
     private ExitCode list(AccessClient access) {

@@ -104,7 +104,8 @@ class GrantsTest extends GrantingNodes {
 
         awaitDrops(node, DropReason.CREDENTIALS_REVOKED, 1);
         assertThatThrownBy(() -> connect(node, ci)).hasMessageContaining("the token has expired");
-        admin.change("ci", "get *", NEVER);
+        assertThatThrownBy(() -> admin.changeRights("ci", "get a")).hasMessageContaining("change its expiry too");
+        admin.changeExpiry("ci", NEVER);
         assertThat(accepts(node, ci)).isTrue();
     }
 
