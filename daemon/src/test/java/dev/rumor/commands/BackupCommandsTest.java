@@ -175,10 +175,11 @@ class BackupCommandsTest {
     void aNewClusterStartsFromTheFile() throws IOException {
         run(0, "set a 1");
         run(0, "backup FILE");
-        assertThat(offline(0, "restore FILE --data-dir DIR/new --dry-run")).contains("would restore 1 key");
+        assertThat(offline(0, "restore FILE --data-dir DIR/new --dry-run"))
+                .contains("would restore 1 key", "revocations after the backup are missing");
         assertThat(directory.resolve("new")).doesNotExist();
         assertThat(offline(0, "restore FILE --data-dir DIR/new --name first --json"))
-                .endsWith("\"name\":\"first\",\"skipped\":0,\"aborted\":[]}\n");
+                .endsWith("\"name\":\"first\",\"skipped\":0,\"aborted\":[],\"statements\":0}\n");
         node = nodes.start("first", Map.of("ephemeral", "false", "data-dir", directory + "/new"));
         assertThat(run(0, "get a")).isEqualTo("1");
     }

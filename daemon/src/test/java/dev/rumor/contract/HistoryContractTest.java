@@ -227,7 +227,7 @@ class HistoryContractTest {
     @ParameterizedTest
     @EnumSource
     void aFilterAppliesBeforeTheLimit(Kind kind) {
-        String key = "own/filtered-" + kind;
+        String key = "hidden/filtered-" + kind;
         HistoryFrontEnd app = open(Kind.HTTP, "app");
         HistoryFrontEnd history = open(kind, "ops");
         set(app, key, "early");

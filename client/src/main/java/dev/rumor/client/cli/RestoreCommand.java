@@ -163,8 +163,11 @@ public final class RestoreCommand implements Callable<Integer> {
             restored = backups.restore(file, path, chosen, dryRun, progress::advance);
         }
         BackupSummary backup = restored.backup();
-        stdio.printError(
-                "revocations after the backup are missing; with security, check 'rumor access list', and repeat them");
+        // A backup without statements can lack revocations too, but a program that reads JSON expects no other text.
+        if (!json || restored.statements() > 0) {
+            stdio.printError(
+                    "revocations after the backup are missing; with security, check 'rumor access list', and repeat them");
+        }
         BackupText.warnIfOutOfContact(backup, stdio);
         if (json) {
             JsonObject result = BackupText.json(backup);

@@ -291,7 +291,8 @@ class RestoredClusterTest extends BackupNodes {
         Files.delete(other);
         restore(file, "n1");
         assertThat(target.toFile().list())
-                .containsExactlyInAnyOrder("lost+found", "node", RestoreMark.FILE, SqliteRowStore.NAME);
+                .containsExactlyInAnyOrder(
+                        "lost+found", "node", "access-statements", RestoreMark.FILE, SqliteRowStore.NAME);
         assertThatThrownBy(() -> restore(file, "n1")).hasMessageContaining("it has the data of a node");
     }
 
