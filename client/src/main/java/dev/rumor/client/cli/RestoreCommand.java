@@ -165,8 +165,8 @@ public final class RestoreCommand implements Callable<Integer> {
         BackupSummary backup = restored.backup();
         // A backup without statements can lack revocations too, but a program that reads JSON expects no other text.
         if (!json || restored.statements() > 0) {
-            stdio.printError(
-                    "revocations after the backup are missing; with security, check 'rumor access list', and repeat them");
+            stdio.printError("revocations after the backup are missing;"
+                    + " with security, check 'rumor access list', and repeat them");
         }
         BackupText.warnIfOutOfContact(backup, stdio);
         if (json) {
