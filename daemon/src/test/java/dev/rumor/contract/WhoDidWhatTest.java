@@ -162,7 +162,8 @@ class WhoDidWhatTest {
                 RumorClient client = RumorClient.connect(
                         node.rumor().address(), ConnectOptions.of(TestTimeout.LIMIT), ClientIdentity.named("ada"))) {
             others.start("other", node.rumor());
-            await().until(() -> TestNodes.seesCompleteCluster(node.rumor(), 2));
+            others.start("remaining", node.rumor()); // the last member cannot leave
+            await().until(() -> TestNodes.seesCompleteCluster(node.rumor(), 3));
             client.maintenance("", true, "");
 
             client.evict("other", true);
