@@ -230,7 +230,7 @@ public final class AccessStatement {
         return Arrays.hashCode(encoded);
     }
 
-    /// Whether both give the same token the same rights for the same time, whoever has signed them.
+    /// Whether both give the same token the same rights for the same time. The signers can differ.
     public boolean hasEffectOf(AccessStatement other) {
         return subject.equals(other.subject)
                 && body().getGrant().equals(other.body().getGrant());
