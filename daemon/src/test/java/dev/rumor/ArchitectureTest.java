@@ -133,7 +133,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         state   | entry store deletions map history apply sync cluster usage rollout
-        client.cli | common formats watch deploy
+        client.cli | common formats signing secrets template watch apply deploy
         host    | records watch keys
         storage | log keys legacy
         """)
