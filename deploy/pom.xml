@@ -322,13 +322,24 @@
                     </tokenfilter>
                   </filterchain>
                 </copy>
-                <!-- RE2/J has the same terms, with another copyright notice. -->
+                <!-- RE2/J and Pebble have the same terms, with other copyright notices. -->
                 <copy file="${portable}/licenses/protobuf-java/LICENSE" tofile="${portable}/licenses/re2j/LICENSE">
                   <filterchain>
                     <tokenfilter>
                       <filetokenizer/>
                       <replaceregex pattern="^.*?(?=\s+Redistribution and use)" flags="s"
                                     replace="Copyright (c) 2009 The Go Authors. All rights reserved."/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+                <copy file="${portable}/licenses/protobuf-java/LICENSE" tofile="${portable}/licenses/pebble/LICENSE"
+                      encoding="UTF-8">
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern="^.*?(?=\s+Redistribution and use)" flags="s"
+                                    replace="Copyright (c) 2013, Mitchell Bösecke. All rights reserved."/>
+                      <replacestring from="Google Inc." to="the copyright holder"/>
                     </tokenfilter>
                   </filterchain>
                 </copy>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.cli.template.Templates;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Applications do not inherit Jackson and picocli, which only the commands need.
+/// Applications do not inherit Jackson, Pebble and picocli, which only the commands need.
 class OptionalLibrariesTest {
 
     /// Broadcasts a record at this address, and returns its id.
@@ -38,6 +39,8 @@ class OptionalLibrariesTest {
                 URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             assertThatThrownBy(() -> loader.loadClass("tools.jackson.core.json.JsonFactory"))
                     .isInstanceOf(ClassNotFoundException.class);
+            // A job without templates must not load Pebble.
+            loader.loadClass(Templates.class.getName()).getConstructor().newInstance();
             UnaryOperator<String> application = (UnaryOperator<String>) loader.loadClass(Application.class.getName())
                     .getConstructor()
                     .newInstance();

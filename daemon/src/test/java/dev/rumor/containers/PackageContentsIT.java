@@ -73,6 +73,7 @@ class PackageContentsIT {
         assertThat(licenses.resolve("Apache-2.0.txt")).content().contains("Apache License");
         assertThat(licenses.resolve("EPL-2.0.txt")).content().contains("Eclipse Public License - v 2.0");
         assertThat(licenses.resolve("protobuf-java/LICENSE")).content().contains("Copyright", "Redistribution");
+        assertThat(licenses.resolve("pebble/LICENSE")).content().contains("Mitchell", "Redistribution");
         assertThat(licenses.resolve("re2j/LICENSE")).content().contains("The Go Authors", "Redistribution");
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// A part of a JSON, YAML or TOML document. Scalars keep their text, so `1.10` does not become `1.1`.
 @NullMarked
-sealed interface DocumentNode {
+public sealed interface DocumentNode {
 
     int MAX_DEPTH = 100;
 

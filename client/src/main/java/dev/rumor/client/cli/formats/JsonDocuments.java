@@ -17,7 +17,7 @@ import tools.jackson.core.json.JsonReadFeature;
 
 /// Parses JSON, also with the comments and trailing commas of configuration files.
 @NullMarked
-final class JsonDocuments {
+public final class JsonDocuments {
 
     private static final JsonFactory JSON = JsonStreams.builder()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
@@ -27,7 +27,7 @@ final class JsonDocuments {
 
     private JsonDocuments() {}
 
-    static List<DocumentNode> parse(String text) {
+    public static List<DocumentNode> parse(String text) {
         List<DocumentNode> documents = new ArrayList<>();
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             try {

@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /// Parses YAML. It uses the events of the parser, because a loader converts scalars and does not limit the depth.
 @NullMarked
-final class YamlDocuments {
+public final class YamlDocuments {
 
     private static final Pattern JSON_LITERAL =
             Pattern.compile("true|false|-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
@@ -60,7 +60,7 @@ final class YamlDocuments {
         events = new Parse(settings).parseString(text).iterator();
     }
 
-    static List<DocumentNode> parse(String text) {
+    public static List<DocumentNode> parse(String text) {
         try {
             return new YamlDocuments(text).documents();
         } catch (MarkedYamlEngineException e) {

@@ -1,0 +1,16 @@
+package dev.rumor.client.cli.template;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The only error that `default` and `is defined` accept. It has no stack trace, because it can occur for each
+/// instance.
+@NullMarked
+final class MissingValue extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    MissingValue(String kind, @Nullable Object name) {
+        super("the " + kind + " " + Values.describe(name) + " does not exist", null, false, false);
+    }
+}
