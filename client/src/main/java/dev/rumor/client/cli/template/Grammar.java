@@ -69,6 +69,9 @@ final class Grammar {
             tokens = new LexerImpl(SYNTAX, UNARY.values(), BINARY.values())
                     .tokenize(new StringReader("." + text + "."), "")
                     .getTokens();
+        } catch (NullPointerException e) {
+            // The lexer has no message for this mistake, and does not reveal its line.
+            throw error(1, "a string in the template has an unmatched bracket after #{");
         } catch (StackOverflowError e) {
             // The regular expression for strings is recursive.
             throw error(1, "a string in the template is too long or is not closed");
