@@ -70,7 +70,7 @@ public final class SigningKey {
         }
     }
 
-    static boolean verify(Handshake.Proof proof, byte[] statement) {
+    public static boolean verify(Handshake.Proof proof, byte[] statement) {
         byte[] encoded = ByteBuffer.allocate(PREFIX.length + proof.key().length)
                 .put(PREFIX)
                 .put(proof.key())

@@ -1,0 +1,105 @@
+package dev.rumor.client.cli.secrets;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import java.io.OutputStream;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.RumorClient;
+import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.util.concurrent.FutureTask;
+
+/// Runs `sops` or `age`. Without `PATH` and `HOME`, they find no plugin, no `gpg` and no other identity.
+@NullMarked
+final class DecryptionProcess {
+
+    private static final int MAX_OUTPUT_BYTES = 2 * RumorClient.MAX_PAYLOAD_BYTES;
+    private static final int MAX_ERROR_BYTES = 64 << 10;
+
+    private DecryptionProcess() {}
+
+    /// @throws IOException with a sentence for the user that quotes no output
+    static byte[] run(List<String> command, Map<String, String> environment, byte[] input, Duration timeout)
+            throws IOException {
+        String program = command.get(0);
+        Process process = start(command, environment);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try {
+            inBackground(() -> write(process, input));
+            FutureTask<byte[]> output = new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
+            FutureTask<String> errors = new FutureTask<>(() -> readErrors(process));
+            inBackground(output);
+            inBackground(errors);
+            byte[] plain = output.get(deadline - System.nanoTime(), NANOSECONDS);
+            if (plain.length > MAX_OUTPUT_BYTES) {
+                throw new IOException("the output of " + program + " exceeds " + Quantity.bytes(MAX_OUTPUT_BYTES));
+            }
+            if (!process.waitFor(deadline - System.nanoTime(), NANOSECONDS)) {
+                throw new TimeoutException();
+            }
+            if (process.exitValue() != 0) {
+                throw new IOException(cause(errors.get(deadline - System.nanoTime(), NANOSECONDS)) + " (" + program
+                        + " exited with code " + process.exitValue() + ")");
+            }
+            return plain;
+        } catch (TimeoutException e) {
+            throw new IOException(program + " did not finish within " + Quantity.format(timeout), e);
+        } catch (ExecutionException e) {
+            throw new IOException("cannot read the output of " + program, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(program + " was interrupted", e);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static Process start(List<String> command, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new IOException("cannot start the program " + command.get(0) + "; install it in a directory of PATH", e);
+        }
+    }
+
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "rumor-decrypt");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void write(Process process, byte[] input) {
+        try (OutputStream pipe = process.getOutputStream()) {
+            pipe.write(input);
+        } catch (IOException closed) {
+            // The program has refused the input early, and its exit code reports this.
+        }
+    }
+
+    private static String readErrors(Process process) throws IOException {
+        byte[] first = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
+        process.getErrorStream().transferTo(OutputStream.nullOutputStream());
+        return new String(first, UTF_8);
+    }
+
+    /// The errors of sops can quote plain text, for example if the type of a value was changed to `int`.
+    private static String cause(String errors) {
+        String unwrapped = errors.replaceAll("[\\s|]+", " ");
+        if (unwrapped.contains("malformed secret key")) {
+            return "the identity file has a damaged key";
+        }
+        return Stream.of("no identity matched", "Failed to get the data key", "passphrase").anyMatch(unwrapped::contains)
+                ? "it is not encrypted for this identity"
+                : "it is damaged, or was edited after its encryption";
+    }
+}
