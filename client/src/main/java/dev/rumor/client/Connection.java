@@ -6,6 +6,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.VersionsReply;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -53,6 +54,7 @@ final class Connection implements AutoCloseable {
     private volatile boolean hasExchangedVersions;
     private volatile boolean runsRelease02;
     private volatile boolean isBeforeRelease05;
+    private volatile VersionsReply versions = VersionsReply.getDefaultInstance();
 
     /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
@@ -220,6 +222,7 @@ final class Connection implements AutoCloseable {
 
     private void noteVersions(ClientReply reply) {
         VersionExchange.check(address, reply);
+        versions = reply.getVersions();
         runsRelease02 = !reply.hasVersions();
         isBeforeRelease05 = runsRelease02 || reply.getVersions().getDaemon().matches("0\\.[0-4]\\..*");
         hasExchangedVersions = true;
@@ -242,6 +245,14 @@ final class Connection implements AutoCloseable {
     /// Known after the first reply.
     boolean isBeforeRelease05() {
         return isBeforeRelease05;
+    }
+
+    /// Known after the first reply. Closes the connection if the daemon does not know jobs.
+    LocalHost requireHost() {
+        if (!versions.hasHost()) {
+            close();
+        }
+        return VersionExchange.host(address, versions);
     }
 
     private ClientReply receiveFrame(Duration extraTime) {

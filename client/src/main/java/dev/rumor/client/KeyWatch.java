@@ -54,6 +54,13 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// Whether the cursor comes from an older node, and so does not say that the client lacks some keys.
     private boolean cursorLacksRights;
 
+    /// Null unless this is the watch of a job.
+    private WatchRequest.Job job;
+
+    private final ScopeSender scopes = new ScopeSender();
+    private LocalHost host;
+    private volatile LocalHost returnedHost;
+
     KeyWatch(
             String prefix,
             String cursor,
@@ -132,6 +139,31 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         return this;
     }
 
+    KeyWatch connect(WatchRequest.Job watched, Consumer<Connection> preparation) {
+        job = watched;
+        connect("", false, preparation);
+        returnedHost = host;
+        return this;
+    }
+
+    /// Limits the keys of which this job is a user and a gate, see [WatchReporter#openJob]. Call it before each
+    /// report of a result. A very large scope counts as all names. It has no effect on a job that is no gate.
+    public void reportScope(KeyScope scope) {
+        Arguments.required(scope, "scope");
+        if (job == null) {
+            throw new IllegalStateException("this watch is not a job; use WatchReporter.openJob");
+        }
+        if (job.getGate()) {
+            scopes.report(scope);
+        }
+    }
+
+    /// The daemon that has sent the last event of [#next], or the first daemon before any event. Empty unless this
+    /// is the watch of a job.
+    public Optional<LocalHost> host() {
+        return Optional.ofNullable(returnedHost);
+    }
+
     /// The application has applied all changes up to this cursor, see [#openGate].
     public void reportSuccess(String cursor) {
         report(cursor, GateReport.newBuilder());
@@ -155,7 +187,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     }
 
     private void report(String cursor, GateReport.Builder report) {
-        if (gate.isEmpty()) {
+        if (job == null ? gate.isEmpty() : !job.getGate()) {
             throw new IllegalStateException("this watch is not a gate; use openGate");
         }
         reconnector.current().report(report.setCursor(Arguments.required(cursor, "cursor")));
@@ -170,6 +202,14 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         needsReset = hasStarted && cursor.isEmpty();
         WatchRequest.Builder request =
                 WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor).setCursorSuffixes(true);
+        if (job != null) {
+            host = connection.requireHost();
+            scopes.connected(connection);
+            request.setJob(job);
+            if (job.getPrefixesCount() == 0) {
+                request.clearAfter(); // an old cursor could cause a wait and a reset
+            }
+        }
         KeyReader reader = KeyReader.start(
                 connection, request.setFollow(true).setGate(gate).setShareOutput(sharesOutput));
         reader.receive();
@@ -225,6 +265,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         received = null;
         returnedAttributes = receivedAttributes;
         returnedReadable = readable;
+        returnedHost = host;
         return next;
     }
 
@@ -235,9 +276,12 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     /// The parts of the prefix that the client may get, at the last [KeyEvent.Live] that [#next] has returned. Keys
     /// outside of them can exist, also after a [KeyEvent.Reset]. A node before release 0.5 does not name these
-    /// parts.
+    /// parts. A job may get all keys of a prefix that starts with one of the parts.
     public List<String> readablePrefixes() {
-        return returnedReadable.isEmpty() ? List.of(prefix) : returnedReadable;
+        if (!returnedReadable.isEmpty()) {
+            return returnedReadable;
+        }
+        return job == null ? List.of(prefix) : List.copyOf(job.getPrefixesList());
     }
 
     /// Whether [#next] returns without waiting.

@@ -931,6 +931,15 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return DoctorMapper.fromProtobuf(reply.getDoctor());
     }
 
+    /// The name and the tags in the settings of the daemon. Needs no right.
+    ///
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon does not know jobs
+    public LocalHost localHost() {
+        ClientReply reply = VersionExchange.requiring(
+                "jobs", address, () -> request(VersionExchange.request(), Duration.ZERO, AnsweredCase.VERSIONS));
+        return VersionExchange.host(address, reply.getVersions());
+    }
+
     public Status status() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
         return ProtobufMapper.fromProtobuf(

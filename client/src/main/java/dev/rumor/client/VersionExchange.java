@@ -5,6 +5,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.VersionsReply;
 import dev.rumor.proto.client.v2.VersionsRequest;
 import java.util.List;
 import java.util.function.Supplier;
@@ -67,6 +68,15 @@ final class VersionExchange {
             String message = daemon + " runs a release of Rumor without " + feature + "; upgrade it to " + RELEASE;
             throw RumorException.refused(ErrorCode.NEEDS_UPGRADE, message, 0, true); // a watch tries the next node
         }
+    }
+
+    /// @throws RumorException if the daemon does not know jobs. It is temporary, so that a watch tries the next node
+    static LocalHost host(Address daemon, VersionsReply reply) {
+        if (!reply.hasHost()) {
+            String message = daemon + " runs a release of Rumor without jobs; upgrade the daemon";
+            throw RumorException.refused(ErrorCode.NEEDS_UPGRADE, message, 0, true);
+        }
+        return new LocalHost(reply.getHost().getName(), reply.getHost().getTagsMap());
     }
 
     /// @param members needed only for a daemon of release 0.2

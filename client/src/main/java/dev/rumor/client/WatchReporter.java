@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.client.v2.WatcherReport;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class WatchReporter implements AutoCloseable {
     private final Semaphore changes = new Semaphore(0);
     private volatile @Nullable Connection connection;
     private boolean isOpen;
+    private volatile boolean isJob;
 
     /// @param name describes the watch in a finding
     /// @param problem returns why the values are not applied, or an empty string. It is called on other threads:
@@ -50,6 +52,32 @@ public final class WatchReporter implements AutoCloseable {
             Consumer<String> log) {
         return open(() ->
                 new KeyWatch(prefix, "", nodes, connect, identity, log).connect(gate, sharesOutput, this::connected));
+    }
+
+    /// Opens one watch of several prefixes, so that each [KeyEvent.Live] is one moment of all. The node refuses it if
+    /// the client may get no part of any prefix; otherwise, see [KeyWatch#readablePrefixes].
+    ///
+    /// @param job the name among the users of keys and the gates; 1 to 120 characters
+    /// @param prefixes at most 256. Without any, the watch needs no right, and has one event for each connection
+    /// @param isGate whether the job reports its [scope][KeyWatch#reportScope] and its results
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon does not know jobs
+    public KeyWatch openJob(
+            String job,
+            List<String> prefixes,
+            boolean isGate,
+            List<Address> nodes,
+            ConnectOptions connect,
+            ClientIdentity identity,
+            Consumer<String> log) {
+        WatchRequest.Job request = WatchRequest.Job.newBuilder()
+                .setName(Arguments.required(job, "job"))
+                .addAllPrefixes(Arguments.required(prefixes, "prefixes"))
+                .setGate(isGate)
+                .build();
+        return open(() -> {
+            isJob = true;
+            return new KeyWatch("", "", nodes, connect, identity, log).connect(request, this::connected);
+        });
     }
 
     /// Like [ServiceWatch#open].
@@ -95,7 +123,10 @@ public final class WatchReporter implements AutoCloseable {
     }
 
     private void send(Connection target) {
-        WatcherReport.Builder report = WatcherReport.newBuilder().setName(name).setProblem(problem.get());
+        WatcherReport.Builder report = WatcherReport.newBuilder()
+                .setName(name)
+                .setProblem(problem.get())
+                .setJob(isJob);
         try {
             target.send(List.of(ClientRequest.newBuilder().setWatcher(report).build()));
         } catch (IOException lost) {

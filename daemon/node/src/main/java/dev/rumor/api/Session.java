@@ -7,8 +7,10 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.LocalHost;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberFault;
@@ -80,6 +82,9 @@ public interface Session {
     /// @param cursor the last cursor that the client has received; empty for all values
     /// @param follows whether to continue with new changes
     CompletableFuture<Batches<KeyBatch>> watch(String prefix, String cursor, boolean follows);
+
+    /// Follows all prefixes of a job. Needs the right to watch one of them, if it has any.
+    CompletableFuture<Batches<KeyBatch>> watch(JobWatch job, String cursor);
 
     /// @param existed whether the first key had a value. True if the client may not get this key, which reveals
     ///     nothing
@@ -160,10 +165,13 @@ public interface Session {
     /// @param sharesOutput whether each client that may get the whole prefix sees the output, and not only admins
     CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput);
 
+    /// Like [#openGate(String, String, boolean)], for the keys that affect a job.
+    CompletableFuture<WatcherGate> openGate(JobWatch job, KeyScope scope);
+
     /// Makes a watcher known to the doctor. Empty if the client may watch neither keys nor services.
     ///
     /// @param repeats whether the watcher repeats its report, so that its silence is a problem
-    Optional<WatcherState> openWatcherState(String name, boolean repeats);
+    Optional<WatcherState> openWatcherState(String name, boolean repeats, boolean isJob);
 
     // --- rollouts
 
@@ -206,6 +214,9 @@ public interface Session {
 
     /// Needs no right, and is cheaper than [#overview].
     CompletableFuture<Versions> versions();
+
+    /// Needs no right.
+    LocalHost localHost();
 
     /// Removes this node from the cluster, and then stops it.
     ///

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.protocol.KeyBatch;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,6 +10,9 @@ import org.jspecify.annotations.NullMarked;
 public interface WatcherGate {
     /// Returns the batches of the watcher unchanged. The gate learns from them when the command has to run again.
     Batches<KeyBatch> follow(Batches<KeyBatch> batches);
+
+    /// Replaces the scope of a job. Other watchers have no scope.
+    void setScope(KeyScope scope);
 
     /// The watcher has applied all changes up to the cursor of a `Live` event. An invalid cursor proves nothing.
     void succeeded(String cursor);

@@ -19,6 +19,7 @@ public final class WatcherStates {
     static final String KIND = "watcher";
     static final Duration MAX_SILENCE = Duration.ofMinutes(1);
     private static final int MAX_CHARACTERS = 200;
+    private static final int MAX_JOB_CHARACTERS = 300;
     private static final int MAX_INTERRUPTED = 256;
     static final Duration RECONNECT_TIME = Duration.ofSeconds(10);
 
@@ -40,8 +41,8 @@ public final class WatcherStates {
     }
 
     /// See [dev.rumor.api.Session#openWatcherState].
-    public WatcherState open(String name, boolean repeats) {
-        Reporter watcher = new Reporter(MalformedException.printable(name, MAX_CHARACTERS), repeats);
+    public WatcherState open(String name, boolean repeats, boolean isJob) {
+        Reporter watcher = new Reporter(MalformedException.printable(name, MAX_CHARACTERS), repeats, isJob);
         open.add(watcher);
         return watcher;
     }
@@ -62,32 +63,36 @@ public final class WatcherStates {
     private final class Reporter implements WatcherState {
         private final String name;
         private final boolean repeats;
+        private final boolean isJob;
         private volatile String problem = "";
         private volatile long reportNanos = nanos.getAsLong();
 
-        Reporter(String name, boolean repeats) {
-            this.name = name;
+        Reporter(String name, boolean repeats, boolean isJob) {
+            this.name = (isJob ? "the job " : "the watcher of ") + name;
+            this.isJob = isJob;
             this.repeats = repeats;
         }
 
         Optional<Finding> finding() {
             if (repeats && nanos.getAsLong() - reportNanos > MAX_SILENCE.toNanos()) {
-                return Optional.of(
-                        finding("it has been silent for more than a minute", "resume or restart its process"));
+                return Optional.of(finding(
+                        "it has been silent for more than a minute",
+                        "resume or restart " + (isJob ? "'rumor apply'" : "its process")));
             }
+            String program = isJob ? "'rumor apply'" : "the watcher";
             return Optional.of(problem)
                     .filter(text -> !text.isEmpty())
-                    .map(text ->
-                            finding(text, "read the log of the watcher, remove the cause, and reload or restart it"));
+                    .map(text -> finding(
+                            text, "read the log of " + program + ", remove the cause, and reload or restart it"));
         }
 
         private Finding finding(String text, String remedy) {
-            return new Finding(Finding.Severity.WARNING, KIND, member, "the watcher of " + name + ": " + text, remedy);
+            return new Finding(Finding.Severity.WARNING, KIND, member, name + ": " + text, remedy);
         }
 
         @Override
         public void report(String text) {
-            problem = MalformedException.printable(text, MAX_CHARACTERS);
+            problem = MalformedException.printable(text, isJob ? MAX_JOB_CHARACTERS : MAX_CHARACTERS);
             reportNanos = nanos.getAsLong();
         }
 
@@ -102,8 +107,8 @@ public final class WatcherStates {
             if (interruptions.size() < MAX_INTERRUPTED) {
                 String remedy = reconnects
                         ? "wait until it has reconnected"
-                        : "remove the cause, and start it again; otherwise, this finding ends after "
-                                + ENDED_TIME.toMinutes() + " minutes";
+                        : "remove the cause, and " + (isJob ? "reload 'rumor apply'" : "start it again")
+                                + "; otherwise, this finding ends after " + ENDED_TIME.toMinutes() + " minutes";
                 long end = nanos.getAsLong() + (reconnects ? RECONNECT_TIME : ENDED_TIME).toNanos();
                 String text = "the node has ended its watch: " + MalformedException.printable(reason, MAX_CHARACTERS);
                 interruptions.put(name, new Interruption(finding(text, remedy), end));

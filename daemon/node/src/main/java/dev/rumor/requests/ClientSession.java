@@ -4,6 +4,7 @@ import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
+import dev.rumor.api.JobWatch;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
@@ -20,8 +21,10 @@ import dev.rumor.client.Author;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.LocalHost;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
@@ -165,6 +168,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
+    public CompletableFuture<Batches<KeyBatch>> watch(JobWatch job, String cursor) {
+        return start(answer -> keys.watch(job, cursor, usesSuffixes, answer));
+    }
+
+    @Override
     public CompletableFuture<Written> write(
             List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
         return start(answer -> keys.write(
@@ -249,18 +257,28 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput) {
+        return openGate(
+                new CommandGates.Watcher(keys.clientName(), List.of(prefix), program, sharesOutput), Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<WatcherGate> openGate(JobWatch job, KeyScope scope) {
+        return openGate(
+                new CommandGates.Watcher(keys.clientName(), job.prefixes(), job.name(), false), Optional.of(scope));
+    }
+
+    private CompletableFuture<WatcherGate> openGate(CommandGates.Watcher watcher, Optional<KeyScope> scope) {
         return start(answer -> {
-            Checks.allow(keys.client().rights().watchDenial(prefix));
-            var watcher = new CommandGates.Watcher(keys.clientName(), prefix, program, sharesOutput);
-            answer.succeeded(parts.rollouts().commands().open(watcher, keys.client()::rights));
+            PermittedKeys.check(watcher.prefixes(), keys.client().rights());
+            answer.succeeded(parts.rollouts().commands().open(watcher, scope, keys.client()::rights));
         });
     }
 
     @Override
-    public Optional<WatcherState> openWatcherState(String name, boolean repeats) {
+    public Optional<WatcherState> openWatcherState(String name, boolean repeats, boolean isJob) {
         Rights rights = keys.client().rights();
         return rights.watchDenial("").isEmpty() || rights.discoverDenial("").isEmpty()
-                ? Optional.of(parts.node().doctor().watchers().open(name, repeats))
+                ? Optional.of(parts.node().doctor().watchers().open(name, repeats, isJob))
                 : Optional.empty();
     }
 
@@ -311,6 +329,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Versions> versions() {
         return parts.node().versions();
+    }
+
+    @Override
+    public LocalHost localHost() {
+        return parts.services().host();
     }
 
     private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {

@@ -1,6 +1,7 @@
 package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.JobWatch;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
@@ -306,14 +307,31 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
 
     // --- watchers
 
-    /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
     void watch(String prefix, String cursor, boolean follows, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
+        watch(List.of(prefix), cursor, follows, usesSuffixes, notes(), answer);
+    }
+
+    void watch(JobWatch job, String cursor, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
+        ReadNotes notes = mode.isInspecting()
+                ? ReadNotes.NONE
+                : parts.rollouts().localUsers().notesOf(clientName(), client, job);
+        watch(job.prefixes(), cursor, true, usesSuffixes, notes, answer);
+    }
+
+    /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
+    private void watch(
+            List<String> prefixes,
+            String cursor,
+            boolean follows,
+            boolean usesSuffixes,
+            ReadNotes notes,
+            Answer<Batches<KeyBatch>> answer) {
         Rights rights = client.rights();
-        Checks.allow(rights.watchDenial(prefix));
+        PermittedKeys.check(prefixes, rights);
         boolean isRestored = !cursor.isEmpty() && isFromBeforeRestore(cursor);
         Map<Origin, Long> position = cursor.isEmpty() || isRestored ? Map.of() : cursor(cursor);
         KeyWatcher watcher =
-                keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, mode.isStable());
+                keys().watchers().create(prefixes, cursor.isEmpty() ? null : position, follows, mode.isStable());
         if (usesSuffixes) {
             watcher.useSuffixes();
         }
@@ -321,9 +339,9 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
             watcher.startWithReset();
         }
         Answer<Boolean> readable = new Answer<>(parts.node());
-        Batches<KeyBatch> batches = new PermittedKeys(watcher, prefix, rights, client, () -> readable.cancel(false));
+        Batches<KeyBatch> batches = new PermittedKeys(watcher, prefixes, rights, client, () -> readable.cancel(false));
         Batches<KeyBatch> stream =
-                notes().watched(new ReadNotes.Watch(prefix, !cursor.isEmpty(), follows), watcher::sentStaged, batches);
+                notes.watched(new ReadNotes.Watch(prefixes, !cursor.isEmpty(), follows), watcher::sentStaged, batches);
         if (keys().isReadable(position)) {
             // A change that follows the answer must cause an event, so the answer waits for the watcher.
             readable.succeeded(true);

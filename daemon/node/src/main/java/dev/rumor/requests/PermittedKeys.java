@@ -14,19 +14,30 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PermittedKeys implements Batches<KeyBatch> {
     private final KeyWatcher watcher;
-    private final String prefix;
+    private final List<String> prefixes;
     private final Rights rights;
     private final Principal client;
     private final Runnable onClose;
 
     /// @param rights those of the client at the start
-    PermittedKeys(KeyWatcher watcher, String prefix, Rights rights, Principal client, Runnable onClose) {
+    PermittedKeys(KeyWatcher watcher, List<String> prefixes, Rights rights, Principal client, Runnable onClose) {
         this.watcher = watcher;
-        this.prefix = prefix;
+        this.prefixes = prefixes;
         this.rights = rights;
         this.client = client;
         this.onClose = onClose;
-        watcher.setReadable(rights.readable(prefix));
+        watcher.setReadable(readable(rights));
+    }
+
+    /// Refuses a client that may get no part of any prefix.
+    static void check(List<String> prefixes, Rights rights) {
+        if (prefixes.stream().allMatch(each -> rights.watchDenial(each).isPresent())) {
+            Checks.allow(prefixes.stream().findFirst().flatMap(rights::watchDenial));
+        }
+    }
+
+    private List<String> readable(Rights of) {
+        return prefixes.stream().flatMap(each -> of.readable(each).stream()).toList();
     }
 
     @Override
@@ -44,7 +55,7 @@ final class PermittedKeys implements Batches<KeyBatch> {
     @Override
     public boolean isPermitted() {
         Rights current = client.rights();
-        return current.equals(rights) || current.readable(prefix).equals(rights.readable(prefix));
+        return current.equals(rights) || readable(current).equals(readable(rights));
     }
 
     @Override

@@ -5,8 +5,10 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.CommandState;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
@@ -20,8 +22,10 @@ import dev.rumor.usage.ShortText;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.CursorCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,10 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The commands of the watchers on this member. Any thread can use this class.
 ///
@@ -44,6 +51,7 @@ public final class CommandGates {
 
     private static final int MAX_GATES = 4_096;
     private static final int MAX_TEXT_CHARACTERS = 120;
+    private static final int MAX_JOB_REASON_CHARACTERS = 300;
 
     private static final int MAX_OUTPUT_CHARACTERS = 2_000;
 
@@ -53,13 +61,13 @@ public final class CommandGates {
     private static final int MAX_ENDED = 64;
 
     /// See [dev.rumor.api.Session#openGate].
-    public record Watcher(String client, String prefix, String program, boolean sharesOutput) {
+    public record Watcher(String client, List<String> prefixes, String program, boolean sharesOutput) {
         public Watcher {
             program = shorten(program);
         }
     }
 
-    private record Failure(String reason, String output, Set<Long> marks, long nanos) {}
+    private record Failure(String reason, String output, boolean isInRollout, long nanos) {}
 
     /// The watchers that have ended with a failure.
     private final SequencedMap<Watcher, Command> ended = new LinkedHashMap<>();
@@ -67,30 +75,30 @@ public final class CommandGates {
     private final CursorCodec cursors;
     private final LongSupplier nanos;
     private final Runnable listener;
+    private final BiConsumer<KeyValue, String> receipts;
     private final Set<Command> commands = new LinkedHashSet<>();
 
-    /// The marks of the values that this member shows.
-    private Set<Long> shown = Set.of();
+    /// The staged values that this member shows, by their mark and their key.
+    private Map<Long, Map<String, KeyValue>> shown = Map.of();
 
     /// @param listener follows each result, and must not block
-    CommandGates(String cluster, LongSupplier nanos, Runnable listener) {
+    /// @param receipts gets each staged value that has affected a job, with the name of the client
+    CommandGates(String cluster, LongSupplier nanos, Runnable listener, BiConsumer<KeyValue, String> receipts) {
+        this.receipts = receipts;
         this.cursors = new CursorCodec(cluster);
         this.nanos = nanos;
         this.listener = listener;
     }
 
-    public synchronized WatcherGate open(Watcher watcher, Supplier<Rights> rights) {
-        Command command = new Command(watcher, rights);
+    /// @param scope empty unless the watcher is a job
+    public synchronized WatcherGate open(Watcher watcher, Optional<KeyScope> scope, Supplier<Rights> rights) {
+        Command command = new Command(watcher, scope, rights);
         Optional.ofNullable(ended.remove(watcher)).ifPresent(earlier -> command.lastFailure = earlier.lastFailure);
+        ended.values().removeIf(command::isSameJob); // its sources have changed
         commands.stream()
-                .filter(each -> each.isClosed
-                        && each.watcher.prefix().equals(watcher.prefix())
-                        && each.name.equals(command.name))
+                .filter(each -> each.isClosed && command.continues(each))
                 .findFirst()
-                .ifPresent(earlier -> {
-                    command.failures.putAll(earlier.failures);
-                    commands.remove(earlier);
-                });
+                .ifPresent(command::replace);
         if (commands.size() >= MAX_GATES) {
             throw new NodeException(ErrorCode.OVERLOADED, "the limit is " + MAX_GATES + " watchers with a command");
         }
@@ -98,21 +106,41 @@ public final class CommandGates {
         return command;
     }
 
-    synchronized void setShown(Set<Long> marks) {
-        shown = marks;
+    synchronized void setShown(Map<Long, Map<String, KeyValue>> values) {
+        shown = values;
+        Set<Long> marks = values.keySet();
+        commands.forEach(each -> each.failedInScope.retainAll(marks));
         commands.forEach(each -> each.failures.keySet().retainAll(marks));
         commands.removeIf(each -> each.isClosed && Collections.disjoint(each.shownAtClose, marks));
     }
 
+    synchronized boolean hasJobs() {
+        return commands.stream().anyMatch(each -> each.scope.isPresent());
+    }
+
+    /// @param held the names of the gates when the member staged the values
+    /// @param planned see [dev.rumor.usage.LocalUsers#plannedJobs]
     /// @param isSoaking a watcher may end after the member has become healthy
-    synchronized List<Gate> gates(List<String> keys, long mark, BooleanSupplier isSoaking) {
-        return commands.stream()
-                .filter(each -> each.covers(keys))
-                .filter(each -> !each.isClosed
-                        || each.failures.containsKey(mark)
-                        || each.shownAtClose.contains(mark) && isSoaking.getAsBoolean())
-                .map(each -> each.gate(mark, keys.stream().filter(each::covers).toList()))
-                .toList();
+    synchronized List<Gate> gates(
+            List<String> keys,
+            long mark,
+            List<String> held,
+            Map<String, List<String>> planned,
+            BooleanSupplier isSoaking) {
+        List<Gate> gates = new ArrayList<>();
+        for (Command each : commands) {
+            Set<String> covered = each.plannedKeys(keys, planned);
+            boolean isBound = !covered.isEmpty() || each.isBound(keys, mark, held);
+            covered.addAll(each.affected(keys));
+            String failure = isBound || each.scope.isEmpty() ? each.failures.get(mark) : null;
+            if ((isBound || !covered.isEmpty())
+                    && (!each.isClosed
+                            || failure != null
+                            || each.shownAtClose.contains(mark) && isSoaking.getAsBoolean())) {
+                gates.add(each.gate(mark, failure, List.copyOf(covered)));
+            }
+        }
+        return gates;
     }
 
     synchronized List<CommandUse> uses() {
@@ -160,6 +188,11 @@ public final class CommandGates {
         private final String name;
         private final Supplier<Rights> rights;
         private final Map<Long, String> failures = new HashMap<>();
+
+        /// The marks of the values that affected the job when it failed.
+        private final Set<Long> failedInScope = new HashSet<>();
+
+        private Optional<KeyScope> scope;
         private Set<Long> applied = Set.of();
         private Set<Long> shownAtClose = Set.of();
         private boolean isClosed;
@@ -173,27 +206,74 @@ public final class CommandGates {
         private boolean hasFailed;
         private Optional<Failure> lastFailure = Optional.empty();
 
-        Command(Watcher watcher, Supplier<Rights> rights) {
+        Command(Watcher watcher, Optional<KeyScope> scope, Supplier<Rights> rights) {
             this.watcher = watcher;
-            this.name = "the command '" + watcher.program() + "'";
+            this.name = scope.isPresent()
+                    ? CommandUse.gateOfJob(watcher.program())
+                    : "the command '" + watcher.program() + "'";
+            this.scope = scope;
             this.rights = rights;
         }
 
-        boolean covers(List<String> keys) {
-            return keys.stream().anyMatch(this::covers);
+        boolean isSameJob(Command other) {
+            return scope.isPresent()
+                    && name.equals(other.name)
+                    && watcher.client().equals(other.watcher.client());
         }
 
-        boolean covers(String key) {
-            return key.startsWith(watcher.prefix()) && rights.get().allows(Rights.Action.GET, key);
+        boolean continues(Command earlier) {
+            return isSameJob(earlier)
+                    || name.equals(earlier.name) && watcher.prefixes().equals(earlier.watcher.prefixes());
         }
 
-        Gate gate(long mark, List<String> keys) {
-            String failure = failures.get(mark);
+        void replace(Command earlier) {
+            failures.putAll(earlier.failures);
+            failedInScope.addAll(earlier.failedInScope);
+            commands.remove(earlier);
+        }
+
+        List<String> affected(List<String> keys) {
+            List<String> watched = CommandUse.watched(keys, watcher.prefixes(), rights.get());
+            return scope.map(each -> each.affected(watched)).orElse(watched);
+        }
+
+        Set<String> plannedKeys(List<String> keys, Map<String, List<String>> planned) {
+            return keys.stream()
+                    .filter(key -> planned.getOrDefault(key, List.of()).contains(name) && mayGet(key))
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+        }
+
+        /// Whether a job remains a gate, whatever its current scope is.
+        boolean isBound(List<String> keys, long mark, List<String> held) {
+            return failedInScope.contains(mark)
+                    || scope.isPresent() && held.contains(name) && keys.stream().anyMatch(this::mayGet);
+        }
+
+        private boolean mayGet(String key) {
+            return rights.get().allows(Rights.Action.GET, key);
+        }
+
+        /// Notes the staged values that affect a job, and returns their marks.
+        private Set<Long> receive(Set<Long> marks) {
+            Set<Long> affecting = new HashSet<>();
+            shown.forEach((mark, values) -> {
+                if (scope.isPresent() && marks.contains(mark)) {
+                    for (String key : affected(List.copyOf(values.keySet()))) {
+                        receipts.accept(values.get(key), watcher.client());
+                        affecting.add(mark);
+                    }
+                }
+            });
+            return affecting;
+        }
+
+        Gate gate(long mark, @Nullable String failure, List<String> keys) {
             if (failure != null) {
                 return Gate.command(name, Verdict.FAILING, failure, keys);
             }
             if (isClosed && nanos.getAsLong() - closedNanos >= RETURN_TIME.toNanos()) {
-                return Gate.command(name, Verdict.FAILING, "its watcher has ended", keys);
+                return Gate.command(
+                        name, Verdict.FAILING, scope.isPresent() ? "it has ended" : "its watcher has ended", keys);
             }
             return Gate.command(
                     name, !isClosed && applied.contains(mark) ? Verdict.PASSING : Verdict.PENDING, "", keys);
@@ -211,7 +291,13 @@ public final class CommandGates {
             String output = failure.map(Failure::output).orElse("");
             var command = new KeyUsage.Command(watcher.program(), state(), reason, output, false);
             return new CommandUse(
-                    watcher.client(), watcher.prefix(), rights.get(), !isClosed, watcher.sharesOutput(), command);
+                    watcher.client(),
+                    watcher.prefixes(),
+                    rights.get(),
+                    !isClosed,
+                    watcher.sharesOutput(),
+                    command,
+                    scope);
         }
 
         private CommandState state() {
@@ -234,14 +320,19 @@ public final class CommandGates {
         }
 
         @Override
+        public void setScope(KeyScope newest) {
+            change(() -> scope = scope.map(old -> newest));
+        }
+
+        @Override
         public void succeeded(String cursor) {
             change(() -> {
                 applied = marks(cursor);
+                receive(applied);
                 reported = hash(cursor);
                 hasFailed = false;
                 // The stable values return within moments, and the operator has not seen the output yet.
-                lastFailure = lastFailure.filter(each ->
-                        each.marks().containsAll(applied) && !each.marks().equals(applied));
+                lastFailure = lastFailure.filter(Failure::isInRollout);
             });
         }
 
@@ -249,10 +340,12 @@ public final class CommandGates {
         public void failed(String cursor, String reason, String output) {
             change(() -> {
                 Set<Long> marks = position(cursor).map(StagedValues::marksIn).orElse(Set.of());
-                marks.stream().filter(shown::contains).forEach(mark -> failures.putIfAbsent(mark, shorten(reason)));
+                String text = scope.isPresent() ? ShortText.first(reason, MAX_JOB_REASON_CHARACTERS) : shorten(reason);
+                marks.stream().filter(shown::containsKey).forEach(mark -> failures.putIfAbsent(mark, text));
+                failedInScope.addAll(receive(marks));
                 hasFailed = true;
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
-                lastFailure = Optional.of(new Failure(shorten(reason), lines, marks, nanos.getAsLong()));
+                lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), nanos.getAsLong()));
             });
         }
 
@@ -262,8 +355,16 @@ public final class CommandGates {
                 if (!isClosed) {
                     isClosed = true;
                     closedNanos = nanos.getAsLong();
-                    shownAtClose = shown;
-                    if (hasRecentFailure()) {
+                    shownAtClose = Set.copyOf(shown.keySet());
+                    // The node can see the new connection of a job before the end of the old one.
+                    Optional<Command> next = commands.stream()
+                            .dropWhile(each -> each != this)
+                            .filter(each -> !each.isClosed && isSameJob(each))
+                            .findFirst();
+                    if (next.isPresent()) {
+                        next.get().replace(this);
+                        next.get().lastFailure = next.get().lastFailure.or(() -> lastFailure);
+                    } else if (hasRecentFailure()) {
                         ended.putLast(watcher, this);
                     }
                 }

@@ -1,6 +1,7 @@
 package dev.rumor.rollouts;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.host.KeyMapper;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.net.Loops;
@@ -11,6 +12,7 @@ import dev.rumor.services.catalog.PublishedCatalog;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.rollout.RolloutHost.Expected;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
@@ -67,7 +69,11 @@ public final class LocalRollouts implements RolloutAccess.Local {
         this.name = name;
         this.loop = loop;
         this.log = log;
-        this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged);
+        this.commands = new CommandGates(
+                cluster,
+                System::nanoTime,
+                this::gateChanged,
+                (value, client) -> localUsers().received(value, client));
         this.localUsers = new LocalUsers(commands::uses, this::gateChanged);
     }
 
@@ -154,6 +160,11 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     @Override
     public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
+        return gates(rollout, keys, sinceNanos, Expected.NONE);
+    }
+
+    @Override
+    public List<Gate> gates(String rollout, List<String> keys, long sinceNanos, Expected expected) {
         Shown values = shown.get(rollout);
         CheckGates checks = parts().checks();
         Duration soak = values == null ? Duration.ZERO : values.soak();
@@ -161,7 +172,9 @@ public final class LocalRollouts implements RolloutAccess.Local {
                 sinceNanos == Long.MIN_VALUE
                         ? checks.current()
                         : checks.since(parts().access().toNanoTime(sinceNanos), soak));
-        gates.addAll(commands.gates(keys, values == null ? 0 : values.mark(), () -> isSoaking(rollout)));
+        Map<String, List<String>> planned = commands.hasJobs() ? localUsers.plannedJobs(expected) : Map.of();
+        gates.addAll(commands.gates(
+                keys, values == null ? 0 : values.mark(), expected.gates(), planned, () -> isSoaking(rollout)));
         return gates;
     }
 
@@ -220,7 +233,9 @@ public final class LocalRollouts implements RolloutAccess.Local {
                 .forEach(id -> log.info("this member shows the staged values of the rollout {}", id));
         shown = current;
         localUsers.setStaged(after);
-        commands.setShown(current.values().stream().map(Shown::mark).collect(Collectors.toSet()));
+        commands.setShown(after.byKey().values().stream()
+                .collect(Collectors.groupingBy(
+                        StagedValues::markOf, Collectors.toMap(KeyEntry::key, KeyMapper::value))));
 
         statusChanged();
     }

@@ -2,6 +2,7 @@ package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.LocalHost;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.host.keys.OwnedEntries.Value;
@@ -52,6 +53,7 @@ public final class ServiceEngine {
     }
 
     private final String name;
+    private final LocalHost host;
     private final Executor executor = new SerialExecutor("rumor-services");
     private final PublishedCatalog catalog = new PublishedCatalog();
     private final CatalogBuilder builder;
@@ -83,6 +85,7 @@ public final class ServiceEngine {
             String name, Options options, Duration grace, OwnedEntries entries, CheckProbe probe, Logger log)
             throws IOException {
         this.name = name;
+        host = new LocalHost(name, options.tags());
         builder = new CatalogBuilder(name, options.tags());
         cipher = new CheckCipher(options.dataDir());
         warnings = new RateLimitedLog(log::warn, System::nanoTime);
@@ -129,6 +132,10 @@ public final class ServiceEngine {
         if (!local.isLoaded()) {
             health.expireEvidence();
         }
+    }
+
+    public LocalHost host() {
+        return host;
     }
 
     public PublishedCatalog catalog() {

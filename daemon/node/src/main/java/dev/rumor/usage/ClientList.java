@@ -54,17 +54,37 @@ final class ClientList {
                 .filter(row -> matches(row.interest()))
                 .forEach(row -> readers.computeIfAbsent(row.interest(), any -> describe(row)));
         List<Client> all = new ArrayList<>();
-        commands.forEach(
-                use -> use.interests().stream().filter(this::matches).forEach(each -> all.add(describe(each, use))));
+        commands.forEach(use -> use.interests().stream()
+                .filter(each -> matches(each, use))
+                .forEach(each -> all.add(describe(each, use))));
         commands.forEach(use -> use.interests().stream()
                 .filter(each -> use.isOpen() || !waiting.containsKey(each))
                 .forEach(readers::remove));
+        commands.stream()
+                .filter(CommandUse::isRunningJob)
+                .forEach(job -> readers.keySet().removeIf(job::replaces));
         all.addAll(readers.values());
         all.sort(ORDER);
         return all;
     }
 
+    /// A question for a prefix ignores the names in a scope, or it could reveal them character by character.
+    private boolean matches(Interest interest, CommandUse use) {
+        String key = narrowerKey(interest);
+        return use.isRunningJob() && (!question.isPrefix() || interest.ignores(key))
+                ? overlaps(interest) && !use.affected(List.of(key)).isEmpty()
+                : matches(interest);
+    }
+
     private boolean matches(Interest interest) {
+        return overlaps(interest) && !interest.ignores(narrowerKey(interest));
+    }
+
+    private String narrowerKey(Interest interest) {
+        return interest.key().length() > question.key().length() ? interest.key() : question.key();
+    }
+
+    private boolean overlaps(Interest interest) {
         return interest.overlaps(question.key(), question.isPrefix())
                 && question.readable().stream().anyMatch(prefix -> interest.overlaps(prefix, true));
     }
@@ -96,7 +116,7 @@ final class ClientList {
 
     /// Describes only the keys that both the client and the question cover.
     private Client upToDate(Interest interest, Kind kind, long millis) {
-        String key = interest.key().length() > question.key().length() ? interest.key() : question.key();
+        String key = narrowerKey(interest);
         boolean isPrefix = interest.isPrefix() && question.isPrefix();
         boolean isStaged = isPrefix
                 ? shown.staged().withPrefix(key).anyMatch(each -> mayGet(each.key()))
@@ -125,8 +145,9 @@ final class ClientList {
     private Client describe(Interest interest, CommandUse use) {
         Client watcher = readers.getOrDefault(interest, unknown(interest, Kind.WATCH, now));
         Command whole = use.command();
-        boolean isHidden =
-                !whole.output().isEmpty() && !question.isAdmin() && !(use.sharesOutput() && mayGet(use.prefix()));
+        boolean isHidden = !whole.output().isEmpty()
+                && !question.isAdmin()
+                && !(use.sharesOutput() && use.prefixes().stream().allMatch(this::mayGet));
         // A character has up to four bytes, and the rest of the row must also fit.
         String output = isHidden ? "" : ShortText.last(whole.output(), question.maxBytes() / 6);
         Command command = new Command(whole.program(), whole.state(), whole.reason(), output, isHidden);

@@ -38,7 +38,7 @@ public final class KeyUsers {
         this.questions = questions;
         questions.serve(
                 Topic.USES,
-                content -> UsageCodec.decodeKeys(content).map(local::uses).map(UsageCodec::encodeUses));
+                content -> UsageCodec.decodeKeys(content).map(local::answer).map(UsageCodec::encodeUses));
         questions.serve(
                 Topic.CLIENTS,
                 content -> UsageCodec.decodeQuestion(content)

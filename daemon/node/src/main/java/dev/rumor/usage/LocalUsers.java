@@ -1,12 +1,16 @@
 package dev.rumor.usage;
 
+import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.KeyValue;
 import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.rollout.RolloutHost.Expected;
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
 import dev.rumor.wire.questions.ForgetCodec;
@@ -24,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,6 +40,7 @@ public final class LocalUsers {
 
     private final UsageTable table = new UsageTable(System::currentTimeMillis);
     private final Set<OpenRead> open = ConcurrentHashMap.newKeySet();
+    private final PlannedJobs planned = new PlannedJobs();
     private final StagedReads staged;
     private final Supplier<List<CommandUse>> commands;
     private volatile Optional<UsageFile> file = Optional.empty();
@@ -85,7 +91,21 @@ public final class LocalUsers {
     }
 
     public ReadNotes notesOf(String name, Principal client) {
-        return new ProgramReads(table, staged, open, name, client);
+        return new ProgramReads(table, value -> received(value, name), open, name, client);
+    }
+
+    /// A gate receives a value with its result, because only then does its scope show whether the value affects it.
+    public ReadNotes notesOf(String name, Principal client, JobWatch job) {
+        Consumer<KeyValue> receipts = value -> {
+            if (!job.isGate() && !KeyScope.isManifest(value.key())) {
+                received(value, name);
+            }
+        };
+        return new ProgramReads(table, receipts, open, Interest.clientOfJob(name, job.name()), client);
+    }
+
+    public void received(KeyValue value, String client) {
+        staged.received(value, client);
     }
 
     /// Call this before any reader can see the values.
@@ -103,22 +123,47 @@ public final class LocalUsers {
         return staged.hasOtherReader(key, names);
     }
 
-    /// The strongest use of each key.
-    List<Use> uses(List<String> keys) {
+    /// The strongest use of each key, for the plan of a rollout.
+    List<Use> answer(List<String> keys) {
+        List<CommandUse> current = commands.get();
+        Map<String, Use> uses = uses(keys, current);
+        planned.note(keys.stream().filter(key -> uses.get(key) == Use.COMMAND).toList(), jobs(current));
+        return keys.stream().map(uses::get).toList();
+    }
+
+    /// For each expected key, the gates of the jobs that have to test it.
+    public Map<String, List<String>> plannedJobs(Expected expected) {
+        return planned.find(expected, () -> jobs(commands.get()), keys -> {
+            Map<String, Use> uses = uses(keys, commands.get());
+            return keys.stream().filter(key -> !uses.get(key).isUser()).toList();
+        });
+    }
+
+    private static List<CommandUse> jobs(List<CommandUse> commands) {
+        return commands.stream().filter(CommandUse::isRunningJob).toList();
+    }
+
+    private Map<String, Use> uses(List<String> keys, List<CommandUse> current) {
         NavigableMap<String, Use> uses = new TreeMap<>();
         Use unlisted = table.isComplete() ? Use.NONE : Use.UNKNOWN;
         keys.forEach(key -> uses.put(key, unlisted));
+        List<CommandUse> jobs = jobs(current);
+        Predicate<Interest> counts = read -> jobs.stream().noneMatch(job -> job.replaces(read));
         open.stream()
                 .flatMap(read -> read.interests.get().stream())
                 .distinct()
+                .filter(counts)
                 .forEach(each -> raise(uses, each, Use.WATCH));
-        commands.get().stream()
-                .filter(CommandUse::isOpen)
+        current.stream()
+                .filter(use -> use.isOpen() && !use.isRunningJob())
                 .flatMap(use -> use.interests().stream())
                 .distinct()
                 .forEach(each -> raise(uses, each, Use.COMMAND));
-        table.rows().forEach(row -> raise(uses, row.interest(), row.useInRollouts()));
-        return keys.stream().map(uses::get).toList();
+        jobs.forEach(job -> job.affected(keys).forEach(key -> uses.put(key, Use.COMMAND)));
+        table.rows().stream()
+                .filter(row -> counts.test(row.interest()))
+                .forEach(row -> raise(uses, row.interest(), row.useInRollouts()));
+        return uses;
     }
 
     private static void raise(NavigableMap<String, Use> uses, Interest interest, Use use) {
@@ -126,7 +171,7 @@ public final class LocalUsers {
             if (!interest.overlaps(each.getKey(), false)) {
                 return;
             }
-            if (use.compareTo(each.getValue()) > 0) {
+            if (use.compareTo(each.getValue()) > 0 && !interest.ignores(each.getKey())) {
                 each.setValue(use);
             }
         }

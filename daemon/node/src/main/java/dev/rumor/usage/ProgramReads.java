@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Notes the reads of a client that uses the values. A prefix counts only as far as the client may get it.
-record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> open, String name, Principal client)
+///
+/// @param receipts gets each value of the client that can be staged
+record ProgramReads(UsageTable table, Consumer<KeyValue> receipts, Set<OpenRead> open, String name, Principal client)
         implements ReadNotes {
 
     @Override
@@ -74,16 +76,18 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
 
     @Override
     public Batches<KeyBatch> watched(Watch watch, Supplier<StagedKeys> staged, Batches<KeyBatch> batches) {
-        note(watch.prefix());
+        watch.prefixes().forEach(this::note);
         return new NotedBatches(watch, staged, batches);
     }
 
     private void received(KeyValue value) {
-        stagedReads.received(value, name);
+        receipts.accept(value);
     }
 
     private List<Interest> interests(String prefix) {
-        return Interest.ofPrefix(name, prefix, client.rights());
+        return Interest.ofPrefix(name, prefix, client.rights()).stream()
+                .filter(each -> !each.ignores(each.key()))
+                .toList();
     }
 
     private void note(String prefix) {
@@ -114,7 +118,11 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
             this.watch = watch;
             this.staged = staged;
             this.source = source;
-            this.read = new OpenRead(() -> interests(watch.prefix()), false);
+            this.read = new OpenRead(
+                    () -> watch.prefixes().stream()
+                            .flatMap(prefix -> interests(prefix).stream())
+                            .toList(),
+                    false);
             if (watch.follows()) {
                 open.add(read);
                 read.interests.get().forEach(table::noteStillOpen);
@@ -143,12 +151,14 @@ record ProgramReads(UsageTable table, StagedReads stagedReads, Set<OpenRead> ope
                     seen.add(value);
                 }
             } else if (isLive && isList) {
-                noteEnd(watch.prefix(), seen.build());
+                noteEnd(watch.prefixes().getFirst(), seen.build());
             }
             // A snapshot has no event for a deletion, nor for a value that the cursor of the request contains.
             if (isLive && noted != staged.get()) {
                 noted = staged.get();
-                visible(watch.prefix(), noted).forEach(ProgramReads.this::received);
+                watch.prefixes().stream()
+                        .flatMap(prefix -> visible(prefix, noted))
+                        .forEach(ProgramReads.this::received);
             }
         }
 

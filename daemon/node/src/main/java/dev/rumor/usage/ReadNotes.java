@@ -5,6 +5,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.host.watch.StagedKeys;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,5 +40,5 @@ public interface ReadNotes {
         return batches;
     }
 
-    record Watch(String prefix, boolean hasCursor, boolean follows) {}
+    record Watch(List<String> prefixes, boolean hasCursor, boolean follows) {}
 }

@@ -14,8 +14,8 @@ class WatcherStatesTest {
 
     @Test
     void onlyAWatcherThatRepeatsItsReportCanBeSilent() {
-        watchers.open("gate", false);
-        WatcherState stopped = watchers.open("stopped", true);
+        watchers.open("gate", false, false);
+        WatcherState stopped = watchers.open("stopped", true, false);
         nanos.addAndGet(WatcherStates.MAX_SILENCE.toNanos() + 1);
         assertThat(watchers.findings()).singleElement().asString().contains("stopped", "silent");
 
@@ -25,8 +25,8 @@ class WatcherStatesTest {
 
     @Test
     void theFindingOfAWatcherThatDoesNotReturnEnds() {
-        watchers.open("moved", false).interrupted("rights", true);
-        watchers.open("retired", false).interrupted("rights", false);
+        watchers.open("moved", false, false).interrupted("rights", true);
+        watchers.open("retired", false, false).interrupted("rights", false);
         assertThat(watchers.findings()).hasSize(2);
         nanos.set(WatcherStates.RECONNECT_TIME.toNanos());
         assertThat(watchers.findings()).singleElement().asString().contains("retired");
@@ -37,7 +37,7 @@ class WatcherStatesTest {
     @Test
     void manyFindingsAreCountedAndAnOlderMemberGetsNoDetails() {
         for (int k = 0; k < 40; k++) {
-            watchers.open("private/" + k, true).report("failed");
+            watchers.open("private/" + k, true, false).report("failed");
         }
         List<Finding> findings = FindingDetails.limit(watchers.findings());
 

@@ -8,8 +8,10 @@ import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.wire.records.CursorCodec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -21,15 +23,17 @@ class CommandGatesTest {
     private static final String CURSOR = new CursorCodec("test").encode(StagedValues.withMarks(Map.of(), Set.of(MARK)));
 
     private final AtomicLong nanos = new AtomicLong();
-    private final CommandGates gates = new CommandGates("test", nanos::get, () -> {});
+    private final CommandGates gates = new CommandGates("test", nanos::get, () -> {}, (value, client) -> {});
 
     private WatcherGate open(String prefix) {
-        gates.setShown(Set.of(MARK));
-        return gates.open(new CommandGates.Watcher("web", prefix, "reload", false), () -> Rights.ALL);
+        gates.setShown(Map.of(MARK, Map.of()));
+        return gates.open(
+                new CommandGates.Watcher("web", List.of(prefix), "reload", false), Optional.empty(), () -> Rights.ALL);
     }
 
     private Stream<Verdict> verdicts(boolean isSoaking) {
-        return gates.gates(List.of("app/a"), MARK, () -> isSoaking).stream().map(RolloutHost.Gate::verdict);
+        return gates.gates(List.of("app/a"), MARK, List.of(), Map.of(), () -> isSoaking).stream()
+                .map(RolloutHost.Gate::verdict);
     }
 
     @Test
@@ -44,6 +48,17 @@ class CommandGatesTest {
         nanos.set(CommandGates.RETURN_TIME.toNanos());
         assertThat(verdicts(true)).containsExactly(Verdict.FAILING);
         assertThat(verdicts(false)).isEmpty();
+    }
+
+    @Test
+    void theOutputOfAFailedRolloutOutlastsLaterRolloutsForAnHour() {
+        WatcherGate gate = open("app/");
+        gate.failed(CURSOR, "exit code 1", "line 3");
+        gates.setShown(Map.of(8L, Map.of()));
+        gate.succeeded(new CursorCodec("test").encode(StagedValues.withMarks(Map.of(), Set.of(8L))));
+        assertThat(gates.uses().getFirst().command().output()).isEqualTo("line 3");
+        nanos.set(Duration.ofHours(1).toNanos());
+        assertThat(gates.uses().getFirst().command().output()).isEmpty();
     }
 
     @Test

@@ -182,7 +182,9 @@ class StrangerIT extends SecuredNodes {
             boolean hasReply;
             try {
                 Request decoded = ClientCodec.decodeRequest(ByteBuffer.wrap(frame));
-                hasReply = !(decoded instanceof Request.Gate || decoded instanceof Request.Watcher);
+                hasReply = !(decoded instanceof Request.Gate
+                        || decoded instanceof Request.Watcher
+                        || decoded instanceof Request.Scope);
             } catch (MalformedException wouldCloseTheConnection) {
                 continue;
             }

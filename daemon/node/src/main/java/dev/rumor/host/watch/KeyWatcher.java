@@ -19,9 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Returns the keys with a prefix and their values, and then all changes.
+/// Returns the keys with some prefixes and their values, and then all changes.
 ///
 /// The caller requests each batch. A slow caller needs little memory: the watcher reads the current values from a
 /// snapshot of the map, and remembers only which keys have changed since then. If these are too many, it forgets
@@ -39,7 +40,7 @@ public final class KeyWatcher implements AutoCloseable {
     private static final int ENTRY_BYTES = 64;
 
     private final KeyWatchers watchers;
-    private final String prefix;
+    private final List<String> prefixes;
     private final boolean follows;
     private final boolean isStable;
 
@@ -87,9 +88,14 @@ public final class KeyWatcher implements AutoCloseable {
 
     private boolean isScheduled;
 
-    KeyWatcher(KeyWatchers watchers, String prefix, Map<Origin, Long> requested, boolean follows, boolean isStable) {
+    KeyWatcher(
+            KeyWatchers watchers,
+            List<String> prefixes,
+            Map<Origin, Long> requested,
+            boolean follows,
+            boolean isStable) {
         this.watchers = watchers;
-        this.prefix = prefix;
+        this.prefixes = prefixes;
         this.requested = requested;
         this.follows = follows;
         this.isStable = isStable;
@@ -107,7 +113,7 @@ public final class KeyWatcher implements AutoCloseable {
 
     /// Notes in each cursor which parts of the prefix the client may get. Call this before [#start].
     public void setReadable(List<String> parts) {
-        if (!parts.equals(List.of(prefix))) {
+        if (!parts.equals(prefixes)) {
             execute(() -> {
                 readable = parts;
                 marks = ReadableMarks.of(parts);
@@ -126,7 +132,7 @@ public final class KeyWatcher implements AutoCloseable {
     public void start(Runnable started) {
         execute(() -> {
             try {
-                if (isClosed || follows && !watchers.add(prefix, this)) {
+                if (isClosed || follows && !watchers.add(prefixes, this)) {
                     end();
                     return;
                 }
@@ -159,17 +165,17 @@ public final class KeyWatcher implements AutoCloseable {
         Map<Origin, Long> known = position == null ? requested : position.parts();
         boolean canResume = known != null && !needsReset && map.canResume(known);
         hasGrown = false;
-        if (canResume && ReadableMarks.cover(known, readable.isEmpty() ? List.of(prefix) : readable)) {
-            snapshot = map.changesSince(known, prefix).iterator();
+        if (canResume && ReadableMarks.cover(known, readable.isEmpty() ? prefixes : readable)) {
+            snapshot = scan(prefix -> map.changesSince(known, prefix)).iterator();
         } else if (canResume && !readable.isEmpty()) {
             // An older client ignores this reset, so it needs the deletions.
-            Stream<AttributedValue> deleted =
-                    map.changesSince(known, prefix).filter(each -> each.value().isDeleted());
-            snapshot = Stream.concat(deleted, map.stream(prefix)).iterator();
+            Stream<AttributedValue> deleted = scan(prefix -> map.changesSince(known, prefix))
+                    .filter(each -> each.value().isDeleted());
+            snapshot = Stream.concat(deleted, scan(map::stream)).iterator();
             needsReset = true;
             hasGrown = true;
         } else {
-            snapshot = map.stream(prefix).iterator();
+            snapshot = scan(map::stream).iterator();
             needsReset = known != null;
         }
         snapshot = watchers.oldSnapshots().limit(snapshot);
@@ -177,6 +183,11 @@ public final class KeyWatcher implements AutoCloseable {
         position = watchers.cursor(map);
         afterChanges = position;
         needsSnapshot = false;
+    }
+
+    /// The iterator of a `flatMap` would copy all values of a prefix at once.
+    private Stream<AttributedValue> scan(Function<String, Stream<AttributedValue>> ofPrefix) {
+        return prefixes.stream().map(ofPrefix).reduce(Stream::concat).orElseGet(Stream::empty);
     }
 
     void changed(AttributedValue value, WatchCursor after) {
@@ -266,7 +277,7 @@ public final class KeyWatcher implements AutoCloseable {
         if (needsSnapshot && !snapshot.hasNext()) {
             takeSnapshot();
         }
-        if (follows && watchers.isSuspended()) {
+        if (follows && watchers.isSuspended() && !prefixes.isEmpty()) {
             snapshot = Collections.emptyIterator();
             needsSnapshot = true;
             needsReset = true;
@@ -359,7 +370,7 @@ public final class KeyWatcher implements AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             forgetChanges();
-            watchers.remove(prefix, this);
+            watchers.remove(prefixes, this);
         }
         send(new KeyBatch(List.of(), true));
     }

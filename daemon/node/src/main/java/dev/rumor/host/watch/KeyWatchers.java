@@ -78,12 +78,14 @@ public final class KeyWatchers {
     /// Returns a watcher that sends nothing until it is [started][KeyWatcher#start]. Any thread can call this
     /// method.
     ///
+    /// @param prefixes sorted, and without overlaps
     /// @param after the position of the client; null to send all values
     /// @param follows whether to continue with new changes
     /// @param isStable whether to ignore staged values
-    public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows, boolean isStable) {
+    public KeyWatcher create(
+            List<String> prefixes, @Nullable Map<Origin, Long> after, boolean follows, boolean isStable) {
         count.incrementAndGet();
-        return new KeyWatcher(this, prefix, after, follows, isStable);
+        return new KeyWatcher(this, prefixes, after, follows, isStable);
     }
 
     // --- on the event loop
@@ -270,13 +272,13 @@ public final class KeyWatchers {
     }
 
     /// Returns false if the node has stopped.
-    synchronized boolean add(String prefix, KeyWatcher watcher) {
-        index.add(prefix, watcher);
+    synchronized boolean add(List<String> prefixes, KeyWatcher watcher) {
+        prefixes.forEach(prefix -> index.add(prefix, watcher));
         return !isClosed;
     }
 
-    synchronized void remove(String prefix, KeyWatcher watcher) {
-        index.remove(prefix, watcher);
+    synchronized void remove(List<String> prefixes, KeyWatcher watcher) {
+        prefixes.forEach(prefix -> index.remove(prefix, watcher));
         count.decrementAndGet();
     }
 

@@ -180,7 +180,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         boolean reconnects = current.isPresent()
                 && reads.peek() instanceof Request.Watch watch
-                && rights.watchDenial(watch.prefix()).isEmpty();
+                && watch.prefixes().stream().map(rights::watchDenial).anyMatch(Optional::isEmpty);
         rollouts.interrupted("its credentials or rights have changed", reconnects);
         if (beginClosing()) {
             transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' have changed");
@@ -235,6 +235,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Revert revert -> revert(id, revert, bytes);
             case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Versions versions -> greet(id, versions);
+            case Request.Scope report -> rollouts.report(report);
             case Request.Gate report -> rollouts.report(report);
             case Request.Watcher report -> rollouts.report(report);
             case Request.Faulty faulty -> {
@@ -258,7 +259,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         Session named = session.named(identity.name().isEmpty() ? user : identity.name());
         reader = identity.isInspecting() ? named.inspecting() : named;
         log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
-        answer(id, session.versions(), result -> new Reply.Versions(id, result));
+        answer(id, session.versions(), result -> new Reply.Versions(id, result, session.localHost()));
     }
 
     private void broadcast(long id, Request.Broadcast request) {

@@ -1,9 +1,11 @@
 package dev.rumor.tcp.clients;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.wire.clients.Request;
 import java.util.Optional;
@@ -22,6 +24,9 @@ final class RolloutHandler {
 
     private Optional<WatcherState> state = Optional.empty();
 
+    /// A job that reconnects sends its scope before its watch.
+    private Optional<KeyScope> scope = Optional.empty();
+
     /// Whether the client reports its state. Otherwise, the results of its gate are its state.
     private boolean reportsState;
 
@@ -36,16 +41,25 @@ final class RolloutHandler {
 
     /// The gate opens first, so that the watcher receives no staged value without it.
     CompletableFuture<Batches<KeyBatch>> watch(Session reader, Request.Watch watch) {
-        if (!watch.gate().isEmpty()) {
-            CompletableFuture<WatcherGate> opened = reader.openGate(watch.prefix(), watch.gate(), watch.sharesOutput());
+        JobWatch job = watch.job().orElse(null);
+        if (job == null
+                ? !watch.gate().isEmpty()
+                : job.isGate() && !job.prefixes().isEmpty()) {
+            CompletableFuture<WatcherGate> opened = job == null
+                    ? reader.openGate(watch.prefix(), watch.gate(), watch.sharesOutput())
+                    : reader.openGate(job, scope.orElse(KeyScope.all(job.prefixes())));
             if (opened.isCompletedExceptionally()) {
                 return CompletableFuture.failedFuture(opened.exceptionNow());
             }
             gate = Optional.of(opened.resultNow());
-            state = state.or(() -> session.openWatcherState(watch.prefix() + "* (" + watch.gate() + ")", false));
+            String name = job == null ? watch.prefix() + "* (" + watch.gate() + ")" : job.name();
+            state = state.or(() -> session.openWatcherState(name, false, job != null));
         }
         resumes = !watch.after().isEmpty();
         Session reading = watch.acceptsSuffixes() ? reader.withCursorSuffixes() : reader;
+        if (job != null) {
+            return reading.watch(job, watch.after());
+        }
         return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
     }
 
@@ -58,9 +72,14 @@ final class RolloutHandler {
         return gate.isPresent() || reportsState;
     }
 
+    void report(Request.Scope report) {
+        scope = Optional.of(report.scope());
+        gate.ifPresent(open -> open.setScope(report.scope()));
+    }
+
     void report(Request.Watcher report) {
         reportsState = true;
-        state = state.or(() -> session.openWatcherState(report.name(), true));
+        state = state.or(() -> session.openWatcherState(report.name(), true, report.isJob()));
         state.ifPresent(open -> open.report(report.problem()));
     }
 
@@ -97,6 +116,7 @@ final class RolloutHandler {
         state.ifPresent(WatcherState::close);
         state = Optional.empty();
         reportsState = false;
+        scope = Optional.empty();
         gate.ifPresent(WatcherGate::close);
         gate = Optional.empty();
     }

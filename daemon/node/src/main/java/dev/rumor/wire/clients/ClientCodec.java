@@ -53,7 +53,7 @@ public final class ClientCodec {
     private static final int MAX_VERSION_CHARACTERS = 64;
 
     private static final FieldLimits LIMITS = ServiceCodec.addLimits(
-                    ClientOperations.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
+                    ClientOperations.addLimits(WatchCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor()))))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
@@ -87,7 +87,11 @@ public final class ClientCodec {
             case WATCH -> WatchCodec.decode(id, request.getWatch());
             case WATCHER ->
                 new Request.Watcher(
-                        id, request.getWatcher().getName(), request.getWatcher().getProblem());
+                        id,
+                        request.getWatcher().getName(),
+                        request.getWatcher().getProblem(),
+                        request.getWatcher().getJob());
+            case SCOPE -> WatchCodec.decode(id, request.getScope());
             case GATE -> WatchCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
@@ -243,7 +247,12 @@ public final class ClientCodec {
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
-            case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
+            case Reply.Versions versions ->
+                message.setVersions(ProtobufMapper.toProtobuf(versions.versions()))
+                        .getVersionsBuilder()
+                        .getHostBuilder()
+                        .setName(versions.host().name())
+                        .putAllTags(versions.host().tags());
             case Reply.Backup backup -> message.setBackup(BackupMapper.toProtobuf(backup.part()));
         }
         return message.build();

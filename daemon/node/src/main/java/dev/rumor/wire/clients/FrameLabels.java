@@ -19,6 +19,7 @@ public final class FrameLabels {
             Map.entry(Request.Get.class, "get"),
             Map.entry(Request.Watch.class, "watch"),
             Map.entry(Request.Gate.class, "gate"),
+            Map.entry(Request.Scope.class, "scope"),
             Map.entry(Request.Watcher.class, "watcher"),
             Map.entry(Request.Revert.class, "revert"),
             Map.entry(Request.Purge.class, "purge"),

@@ -4,6 +4,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.LocalHost;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
@@ -118,5 +119,5 @@ public sealed interface Reply {
     /// A part of the answer to a read.
     record Records(long id, RecordBatch batch) implements Reply {}
 
-    record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
+    record Versions(long id, dev.rumor.client.Versions versions, LocalHost host) implements Reply {}
 }

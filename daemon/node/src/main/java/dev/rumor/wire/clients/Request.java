@@ -1,10 +1,12 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.protocol.log.Run;
@@ -107,14 +109,23 @@ public sealed interface Request {
             boolean isStable,
             String gate,
             boolean sharesOutput,
-            boolean acceptsSuffixes)
-            implements Request {}
+            boolean acceptsSuffixes,
+            Optional<JobWatch> job)
+            implements Request {
+
+        public List<String> prefixes() {
+            return job.map(JobWatch::prefixes).orElse(List.of(prefix));
+        }
+    }
+
+    /// The keys that affect the job of this connection. It has no reply.
+    record Scope(long id, KeyScope scope) implements Request {}
 
     /// The result of the gate of this connection. It has no reply.
     record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
 
     /// The state of the program that applies the watch of this connection. It has no reply.
-    record Watcher(long id, String name, String problem) implements Request {}
+    record Watcher(long id, String name, String problem, boolean isJob) implements Request {}
 
     /// Write earlier values again.
     record Revert(

@@ -54,7 +54,7 @@ class KeyWatchersTest {
 
         Client(String prefix) {
             this.prefix = prefix;
-            watcher = watchers.create(prefix, null, true, false);
+            watcher = watchers.create(List.of(prefix), null, true, false);
             watcher.start(() -> {});
         }
 

@@ -23,6 +23,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.LocalHost;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.Purged;
@@ -124,7 +125,8 @@ class ReplyTest {
                 result(6, ClusterOperations.RECEIPTS, RECEIPTS),
                 new Reply.Records(3, batch),
                 result(4, ClusterOperations.MEMBERS, overview(status, member)),
-                new Reply.Versions(11, new Versions("0.3.0", "0.2", List.of("n2"))),
+                new Reply.Versions(
+                        11, new Versions("0.3.0", "0.2", List.of("n2")), new LocalHost("n1", Map.of("zone", "a"))),
                 result(5, ClusterOperations.STATUS, overview(status, member)),
                 result(7, ClusterOperations.LEAVE, "web-1"),
                 result(8, ClusterOperations.EVICT, EVICTION, new Session.Evicted("", false)),

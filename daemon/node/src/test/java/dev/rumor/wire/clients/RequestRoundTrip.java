@@ -12,6 +12,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.protocol.SchemaMapper;
+import dev.rumor.client.protocol.ScopeMapper;
 import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -78,7 +79,11 @@ public final class RequestRoundTrip {
             case Request.Get get -> request.setGet(get(get));
             case Request.Watch watch -> request.setWatch(watch(watch));
             case Request.Watcher watcher ->
-                request.getWatcherBuilder().setName(watcher.name()).setProblem(watcher.problem());
+                request.getWatcherBuilder()
+                        .setName(watcher.name())
+                        .setProblem(watcher.problem())
+                        .setJob(watcher.isJob());
+            case Request.Scope scope -> request.setScope(ScopeMapper.toProtobuf(scope.scope()));
             case Request.Gate gate ->
                 gate.failure()
                         .ifPresent(request.getGateBuilder()
@@ -141,8 +146,13 @@ public final class RequestRoundTrip {
     }
 
     private static WatchRequest.Builder watch(Request.Watch watch) {
-        return WatchRequest.newBuilder()
-                .setPrefix(watch.prefix())
+        WatchRequest.Builder encoded = WatchRequest.newBuilder();
+        watch.job()
+                .ifPresent(job -> encoded.getJobBuilder()
+                        .setName(job.name())
+                        .addAllPrefixes(job.prefixes())
+                        .setGate(job.isGate()));
+        return encoded.setPrefix(watch.prefix())
                 .setAfter(watch.after())
                 .setStable(watch.isStable())
                 .setGate(watch.gate())

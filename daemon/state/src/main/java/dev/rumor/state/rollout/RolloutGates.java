@@ -1,6 +1,7 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutHost.Expected;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.state.rollout.RolloutNote.Step;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,10 +61,19 @@ final class RolloutGates {
             receivedNanos = Math.max(receivedNanos, nanos.orElse(Long.MIN_VALUE));
         }
         this.sinceNanos = Math.max(beganNanos, receivedNanos);
-        this.counted = local.gates(rollout.id, rollout.keys, sinceNanos).stream()
-                .filter(gate ->
-                        gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
+        this.counted =
+                local.gates(rollout.id, rollout.keys, sinceNanos, expected(rollout, target, note.gates())).stream()
+                        .filter(gate -> gate.isCommand()
+                                || isConcerned() && note.gates().contains(gate.name()))
+                        .toList();
+    }
+
+    private static Expected expected(Rollout rollout, Target target, List<String> gates) {
+        List<String> keys = IntStream.range(0, rollout.keys.size())
+                .filter(k -> target.groups().bits().get(UserGroups.bit(k, true)))
+                .mapToObj(rollout.keys::get)
                 .toList();
+        return new Expected(keys, gates);
     }
 
     /// Call this before any judgement.
@@ -74,7 +85,7 @@ final class RolloutGates {
     static RolloutNote firstNote(Rollout rollout, Target target, RolloutHost local) {
         List<String> holding = new ArrayList<>();
         List<String> failing = new ArrayList<>();
-        for (Gate gate : current(rollout, local)) {
+        for (Gate gate : current(rollout, target, local)) {
             if (gate.isCommand() || gate.verdict() == Verdict.PASSING || gate.verdict() == Verdict.UNCHECKED) {
                 holding.add(gate.name());
             } else if (!rollout.definition.services().isEmpty()
@@ -86,9 +97,9 @@ final class RolloutGates {
     }
 
     /// The commands and the checks of the named services, with their latest results.
-    private static List<Gate> current(Rollout rollout, RolloutHost local) {
+    private static List<Gate> current(Rollout rollout, Target target, RolloutHost local) {
         List<String> services = rollout.definition.services();
-        return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
+        return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE, expected(rollout, target, List.of())).stream()
                 .filter(gate ->
                         gate.isCommand() || services.isEmpty() || rollout.definition.namesService(gate.service()))
                 .toList();
@@ -147,7 +158,7 @@ final class RolloutGates {
         if (note.failing().isEmpty() && !needsGate) {
             return Optional.empty();
         }
-        List<String> passing = current(rollout, local).stream()
+        List<String> passing = current(rollout, target, local).stream()
                 .filter(gate -> gate.verdict() == Verdict.PASSING)
                 .map(Gate::name)
                 .filter(name -> needsGate || note.failing().contains(name))
@@ -168,7 +179,7 @@ final class RolloutGates {
         }
         long late = nanos - sinceNanos - rollout.definition.soak().toNanos();
         return failureOf(
-                current(rollout, local).stream()
+                current(rollout, target, local).stream()
                         .filter(gate -> note.failing().contains(gate.name()) && gate.verdict() != Verdict.PASSING)
                         .filter(gate -> late >= recoveryNanos(gate))
                         .toList(),

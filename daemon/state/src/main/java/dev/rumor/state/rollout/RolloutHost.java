@@ -55,6 +55,14 @@ public interface RolloutHost {
         public static final Checks NONE = new Checks(false, 0, 0, false);
     }
 
+    /// The results that a rollout expects of this member, even if a job no longer reads the keys.
+    ///
+    /// @param keys those that a command applied when the rollout was planned
+    /// @param gates the names of the gates that must hold
+    record Expected(List<String> keys, List<String> gates) {
+        public static final Expected NONE = new Expected(List.of(), List.of());
+    }
+
     enum Verdict {
         PASSING,
         /// The gate has no result for the staged values yet. The member is neither healthy nor failed.
@@ -68,6 +76,11 @@ public interface RolloutHost {
     ///     pending. [Long#MIN_VALUE] for the latest results
     default List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
         return List.of();
+    }
+
+    /// Also returns the jobs that the keys have affected earlier.
+    default List<Gate> gates(String rollout, List<String> keys, long sinceNanos, Expected expected) {
+        return gates(rollout, keys, sinceNanos);
     }
 
     /// This can take time for each instance in the cluster.

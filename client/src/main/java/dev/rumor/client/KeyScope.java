@@ -1,0 +1,80 @@
+package dev.rumor.client;
+
+import dev.rumor.client.text.KeyPattern;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The keys that affect the output of a job, whether they exist or not. See [KeyWatch#reportScope].
+///
+/// @param sources prefixes; the *name* of a key is the text after its source
+/// @param patterns of names, as in [SchemaRule#pattern]
+/// @param ignored whole keys that a later source overrides
+/// @param manifests whole keys; no other manifest affects the job
+@NullMarked
+public record KeyScope(
+        List<String> sources,
+        Set<String> names,
+        List<String> namePrefixes,
+        List<String> patterns,
+        Set<String> ignored,
+        Set<String> manifests) {
+
+    public KeyScope {
+        sources = List.copyOf(Arguments.required(sources, "sources"));
+        names = copy(Arguments.required(names, "names"));
+        namePrefixes = List.copyOf(Arguments.required(namePrefixes, "namePrefixes"));
+        patterns = List.copyOf(Arguments.required(patterns, "patterns"));
+        ignored = copy(Arguments.required(ignored, "ignored"));
+        manifests = copy(Arguments.required(manifests, "manifests"));
+    }
+
+    /// `Set.copyOf` is slow for many similar texts.
+    private static Set<String> copy(Set<String> texts) {
+        return Collections.unmodifiableSet(new HashSet<>(texts));
+    }
+
+    /// All keys of the sources, except manifests.
+    public static KeyScope all(List<String> sources) {
+        return new KeyScope(sources, Set.of(), List.of(""), List.of(), Set.of(), Set.of());
+    }
+
+    /// Whether the key has the name of the manifest of a signed prefix.
+    public static boolean isManifest(String key) {
+        return key.endsWith(".rumor-manifest");
+    }
+
+    /// The keys of one change that affect the job, in their order. If one of them is a template, all names count,
+    /// because the new template can read them.
+    public List<String> affected(List<String> changedKeys) {
+        List<KeyPattern> parsed = patterns.stream().map(KeyPattern::parse).toList();
+        List<String> read = select(
+                changedKeys,
+                name -> names.contains(name)
+                        || namePrefixes.stream().anyMatch(name::startsWith)
+                        || parsed.stream().anyMatch(each -> each.matches(name)));
+        return read.stream().anyMatch(key -> key.endsWith(".peb")) ? select(changedKeys, name -> true) : read;
+    }
+
+    private List<String> select(List<String> keys, Predicate<String> isRead) {
+        return keys.stream()
+                .filter(key -> isManifest(key)
+                        ? manifests.contains(key)
+                        : !ignored.contains(key) && namesOf(key).anyMatch(isRead))
+                .toList();
+    }
+
+    private Stream<String> namesOf(String key) {
+        return sources.stream().filter(key::startsWith).map(source -> key.substring(source.length()));
+    }
+
+    /// Omits the names, because a template can derive them from secrets.
+    @Override
+    public String toString() {
+        return "KeyScope" + sources;
+    }
+}
