@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.apply.ApplyCommand;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.deploy.DeployCommand;
 import dev.rumor.client.cli.deploy.RolloutCommand;
@@ -24,6 +25,7 @@ public final class ClientCommands {
         commands.put("delete", () -> new DeleteCommand(stdio).spec());
         commands.put("list", () -> new ListCommand(stdio).spec());
         commands.put("watch", () -> new WatchCommand(stdio).spec());
+        commands.put("apply", () -> new ApplyCommand(stdio).spec());
         commands.put("history", () -> new HistoryCommand(stdio).spec());
         commands.put("revert", () -> new RevertCommand(stdio).spec());
         commands.put("export", () -> new ExportCommand(stdio).spec());

@@ -142,6 +142,13 @@ public final class NodeOptions {
         return timeout;
     }
 
+    /// Whether the user has listed several nodes. The default can be several addresses of the local daemon.
+    public boolean namesSeveral() {
+        return addresses().size() > 1
+                && (nodes.getValue() != null
+                        || System.getenv().getOrDefault(VARIABLE, "").contains(","));
+    }
+
     /// Contains at least one address.
     public List<Address> addresses() {
         List<Address> chosen = nodes.getValue();

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// Reads each file below a directory as one key. An unreadable file is an error, because `--prune` would
 /// otherwise delete its key.
 @NullMarked
-final class DirectoryKeys {
+public final class DirectoryKeys {
 
     private final Path root;
     private final List<InputKey> keys = new ArrayList<>();
@@ -46,6 +48,14 @@ final class DirectoryKeys {
                     + " change; run 'git submodule update --init --recursive'");
         }
         return reader.keys;
+    }
+
+    /// The values that an import with this prefix would set.
+    public static Map<String, byte[]> values(Path directory, String prefix, Consumer<String> notes) throws IOException {
+        Map<String, byte[]> values = new TreeMap<>();
+        read(directory, new SkippedKeys(), notes)
+                .forEach(each -> values.put(prefix + each.key(), each.change().value()));
+        return values;
     }
 
     private void addDirectory(Path directory, String prefix) throws IOException {

@@ -41,6 +41,19 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
         }
     }
 
+    /// Like [#print], but also shows the lines of a new file.
+    public void printFile(String path, byte @Nullable [] before, byte @Nullable [] after) {
+        if (after == null) {
+            line("-", path, "(deleted)");
+        } else if (hidden.hides(path)) {
+            line("~", path, HiddenValues.VALUE);
+        } else if (before == null && after.length == 0) {
+            line("+", path, "(empty)");
+        } else {
+            printChangedLines(path, before == null ? "" : text(before), text(after));
+        }
+    }
+
     private String beginning(String key, byte[] value) {
         return hidden.hides(key) ? HiddenValues.VALUE : InputKey.shorten(TerminalText.escape(value));
     }

@@ -10,7 +10,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.toml.TomlFactory;
 import tools.jackson.dataformat.toml.TomlMapper;
 
-/// Parses TOML. Only `import` and `deploy` have the library in their class path. It reports lines only for errors.
+/// Parses TOML. Only `import`, `deploy` and `apply` have the library in their class path. It reports lines only for
+/// errors.
 @NullMarked
 final class TomlDocuments {
 

@@ -15,9 +15,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// The options `--mode` and `--owner` of `watch`.
+/// The mode and the owner that a watcher or a job gives to its files.
 @NullMarked
-final class AccessOptions {
+public final class AccessOptions {
 
     private record Owner(
             String text,
@@ -26,6 +26,16 @@ final class AccessOptions {
 
     private int mode = FileAccess.UNSET;
     private @Nullable Owner owner;
+
+    /// An empty text chooses nothing.
+    ///
+    /// @throws IllegalArgumentException with the cause
+    public static AccessOptions of(String mode, String owner) {
+        AccessOptions options = new AccessOptions();
+        options.mode = mode.isEmpty() ? FileAccess.UNSET : parseMode(mode);
+        options.owner = owner.isEmpty() ? null : parseOwner(owner);
+        return options;
+    }
 
     CommandBuilder addTo(CommandBuilder builder) {
         return builder.option(

@@ -9,25 +9,25 @@ import org.jspecify.annotations.NullMarked;
 
 /// Whether a watcher has applied the current values, for `rumor doctor`. Any thread can ask for the [#problem].
 @NullMarked
-final class ApplyStatus {
+public final class ApplyStatus {
     private final LongSupplier nanos;
     private Runnable listener = () -> {};
     private Supplier<String> current = () -> "";
     private String lastProblem = "";
 
-    ApplyStatus(LongSupplier nanos) {
+    public ApplyStatus(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
     /// @param changed follows each attempt, and must not block
-    synchronized void setListener(Runnable changed) {
+    public synchronized void setListener(Runnable changed) {
         listener = changed;
     }
 
     /// The last problem lasts until the end of the attempt.
     ///
     /// @param timeout of the command, or zero. The operator expects this time, unless it makes the files outdated
-    synchronized void started(Duration timeout, BooleanSupplier delaysChange) {
+    public synchronized void started(Duration timeout, BooleanSupplier delaysChange) {
         long start = nanos.getAsLong();
         Duration usual = ChangeCommand.FIRST_WARNING;
         current = () -> {
@@ -39,14 +39,14 @@ final class ApplyStatus {
     }
 
     /// @param problem is not called during a later attempt, so it can look at the files
-    synchronized void finished(Supplier<String> problem) {
+    public synchronized void finished(Supplier<String> problem) {
         current = problem;
         lastProblem = problem.get();
         listener.run();
     }
 
     /// Empty if there is none.
-    synchronized String problem() {
+    public synchronized String problem() {
         lastProblem = current.get();
         return lastProblem;
     }

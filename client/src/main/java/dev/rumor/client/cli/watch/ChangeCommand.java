@@ -14,21 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The command of `rumor watch --exec`.
+/// A command of a job, or of `rumor watch --exec`.
 ///
 /// @param text for the shell
 /// @param connection variables with which commands of Rumor in `text` connect to the same node
 /// @param firstWarning the running time at the first warning; each further warning follows at twice the time
 /// @param timeout null if the command may run forever
 @NullMarked
-record ChangeCommand(
+public record ChangeCommand(
         String text,
         String prefix,
         Map<String, String> connection,
         Duration firstWarning,
         @Nullable Duration timeout) {
 
-    static final Duration FIRST_WARNING = Duration.ofSeconds(30);
+    public static final Duration FIRST_WARNING = Duration.ofSeconds(30);
 
     /// Linux limits each environment variable to 128 KiB.
     private static final int MAX_VARIABLE_BYTES = 100_000;
@@ -39,10 +39,10 @@ record ChangeCommand(
     private static final Duration OUTPUT_AFTER_SUCCESS = Duration.ofMillis(100);
 
     /// The command has run, and has failed or exceeded the timeout.
-    static final class FailedException extends Exception {
+    public static final class FailedException extends Exception {
         private static final long serialVersionUID = 1;
 
-        final String lastLines;
+        public final String lastLines;
 
         FailedException(String reason, String lastLines) {
             super(reason);
@@ -52,15 +52,22 @@ record ChangeCommand(
 
     /// Runs the command and waits for its end.
     void run(SortedSet<String> changedKeys, Consumer<String> log) throws IOException, FailedException {
+        run(changedKeys, log, "--exec-timeout", null);
+    }
+
+    /// @param setting the name of the timeout, for messages
+    /// @param outputFile receives the output instead of the streams of this process
+    public void run(SortedSet<String> changedKeys, Consumer<String> log, String setting, @Nullable Path outputFile)
+            throws IOException, FailedException {
         String changed = String.join("\n", changedKeys);
         boolean fits = changed.getBytes(StandardCharsets.UTF_8).length <= MAX_VARIABLE_BYTES;
         Map<String, String> environment = new HashMap<>(connection);
         environment.put("RUMOR_PREFIX", prefix);
         environment.put("RUMOR_CHANGED", fits && !changed.contains("\0") ? changed : "");
-        try (CommandOutput output = new CommandOutput(Path.of(System.getProperty("java.io.tmpdir")))) {
+        try (CommandOutput output = new CommandOutput(Path.of(System.getProperty("java.io.tmpdir")), outputFile)) {
             Optional<String> failure;
             try (GuardedProcess process = GuardedProcess.start(text, environment, output)) {
-                failure = await(process, log);
+                failure = await(process, log, setting);
             }
             if (failure.isPresent()) {
                 throw new FailedException(failure.get(), output.await(OUTPUT_AFTER_FAILURE));
@@ -73,7 +80,8 @@ record ChangeCommand(
     }
 
     /// Returns the reason of a failure.
-    private Optional<String> await(GuardedProcess process, Consumer<String> log) throws InterruptedException {
+    private Optional<String> await(GuardedProcess process, Consumer<String> log, String setting)
+            throws InterruptedException {
         Duration waited = Duration.ZERO;
         while (true) {
             Duration warning = waited.isZero() ? firstWarning : waited.multipliedBy(2);
@@ -85,7 +93,7 @@ record ChangeCommand(
             waited = until;
             String time = Quantity.format(waited);
             if (waited.equals(timeout)) {
-                return Optional.of("the command did not end within " + time + " (--exec-timeout)");
+                return Optional.of("the command did not end within " + time + " (" + setting + ")");
             }
             log.accept("the command is still running after " + time + ", and later changes wait for it; "
                     + (timeout == null ? "--exec-timeout sets a limit" : "its limit is " + Quantity.format(timeout)));

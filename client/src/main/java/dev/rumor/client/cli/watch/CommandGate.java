@@ -10,17 +10,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Reports each result of `watch --exec` to the node, for rollouts and for `rumor usage`. A thread of its own sends
+/// Reports each result of a watcher or a job to the node, for rollouts and for `rumor usage`. A thread of its own sends
 /// them, because the node stops reading from a watcher that does not read.
 ///
 /// Only the newest failure and a later success wait. They include the earlier results: a result counts for the
 /// staged values of its cursor that the node still shows, and each later cursor names these values too.
 @NullMarked
-final class CommandGate implements AutoCloseable {
+public final class CommandGate implements AutoCloseable {
 
     /// @param reason is stored on all members if it ends a rollout
     /// @param output the last lines of the command, which can contain secrets
-    record Failure(String reason, String output) {}
+    public record Failure(String reason, String output) {}
 
     /// @param failure empty after a success
     record Report(String cursor, Optional<Failure> failure) {}
@@ -34,10 +34,18 @@ final class CommandGate implements AutoCloseable {
     private @Nullable Report unsentSuccess;
 
     CommandGate(KeyWatch watch) {
-        this(report -> report.failure()
-                .ifPresentOrElse(
-                        failed -> watch.reportFailure(report.cursor(), failed.reason(), failed.output()),
-                        () -> watch.reportSuccess(report.cursor())));
+        this(watch, () -> {});
+    }
+
+    /// @param preparation precedes each report, and can block
+    public CommandGate(KeyWatch watch, Runnable preparation) {
+        this(report -> {
+            preparation.run();
+            report.failure()
+                    .ifPresentOrElse(
+                            failed -> watch.reportFailure(report.cursor(), failed.reason(), failed.output()),
+                            () -> watch.reportSuccess(report.cursor()));
+        });
     }
 
     /// @param node can block
@@ -52,7 +60,7 @@ final class CommandGate implements AutoCloseable {
     }
 
     /// The command does not run for a repeated state, but the gate of a new connection needs its result.
-    synchronized void received(KeyState state) {
+    public synchronized void received(KeyState state) {
         newest = state;
         if (attempted != null && state.repeats(attempted)) {
             send(state.liveCursor(), failure);
@@ -60,7 +68,7 @@ final class CommandGate implements AutoCloseable {
     }
 
     /// @param result empty after a success
-    synchronized void finished(KeyState state, Optional<Failure> result) {
+    public synchronized void finished(KeyState state, Optional<Failure> result) {
         attempted = state;
         failure = result;
         send(newest != null && newest.repeats(state) ? newest.liveCursor() : state.liveCursor(), result);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Passes the output of one command to the streams of this process, and keeps its last lines.
 ///
@@ -31,6 +32,7 @@ final class CommandOutput implements AutoCloseable {
             """;
 
     private final Path temporaryDirectory;
+    private final @Nullable Path file;
     private final LastLines lines = new LastLines();
     private final Semaphore endedCopies = new Semaphore(0);
 
@@ -42,11 +44,23 @@ final class CommandOutput implements AutoCloseable {
     private volatile boolean isClosed;
 
     CommandOutput(Path temporaryDirectory) {
+        this(temporaryDirectory, null);
+    }
+
+    /// @param file replaces the streams of this process
+    CommandOutput(Path temporaryDirectory, @Nullable Path file) {
+        this.file = file;
         this.temporaryDirectory = temporaryDirectory;
     }
 
     /// Starts the command, also on a host that cannot create the pipes.
     Process start(ProcessBuilder command) throws IOException, InterruptedException {
+        if (file != null) {
+            Files.deleteIfExists(file); // a daemon of an earlier command can still write to it
+            return command.redirectErrorStream(true)
+                    .redirectOutput(file.toFile())
+                    .start();
+        }
         try {
             try {
                 redirect(command);
@@ -107,7 +121,14 @@ final class CommandOutput implements AutoCloseable {
     /// Waits for the end of the output, and returns its last lines.
     ///
     /// @param limit is needed because a background process can keep the streams open
-    String await(Duration limit) throws InterruptedException {
+    String await(Duration limit) throws IOException, InterruptedException {
+        if (file != null) {
+            try (InputStream in = Files.newInputStream(file)) {
+                in.skipNBytes(Math.max(0, Files.size(file) - LastLines.MAX_BYTES));
+                byte[] end = in.readNBytes(LastLines.MAX_BYTES);
+                lines.add(end, end.length);
+            }
+        }
         endedCopies.tryAcquire(copies, limit.toNanos(), TimeUnit.NANOSECONDS);
         return lines.text();
     }

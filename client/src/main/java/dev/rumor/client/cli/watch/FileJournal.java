@@ -32,6 +32,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class FileJournal implements AutoCloseable {
 
+    /// The prefix of a job is this text, its name and `/`.
+    static final String JOB = "job:";
+
     private static final String COMPLETE = "complete";
     private static final String INCOMPLETE = "incomplete";
     private static final String NO_FILE = "-";
@@ -59,9 +62,9 @@ final class FileJournal implements AutoCloseable {
     /// Whether a change has begun, and is neither committed nor undone.
     boolean isChanging;
 
-    private final Path directory;
-    private final Path own;
-    private final String prefix;
+    final Path directory;
+    final Path own;
+    final String prefix;
     private final FileChannel lock;
     private Properties savedNotes = new Properties();
 
@@ -80,7 +83,8 @@ final class FileJournal implements AutoCloseable {
     }
 
     /// @throws RumorException if the directory contains the files of another watch
-    static FileJournal open(Path directory, String prefix) throws IOException {
+    static FileJournal open(Path path, String prefix) throws IOException {
+        Path directory = (Files.isDirectory(path) ? path : Files.createDirectories(path)).toRealPath();
         FileJournal journal = new FileJournal(directory, prefix);
         try {
             journal.lock();
@@ -100,7 +104,8 @@ final class FileJournal implements AutoCloseable {
             isLocked = false;
         }
         if (!isLocked) {
-            throw RumorException.failed("another rumor watch is writing to " + directory);
+            throw RumorException.failed((prefix.startsWith(JOB) ? "another job or watcher" : "another rumor watch")
+                    + " is writing to " + directory);
         }
     }
 
@@ -122,8 +127,8 @@ final class FileJournal implements AutoCloseable {
     private void loadFiles(List<String> lines) {
         isChanging = lines.get(1).equals(INCOMPLETE);
         if (!lines.get(0).equals(prefix)) {
-            String keys = lines.get(0).isEmpty() ? "all keys" : "the keys '" + lines.get(0) + "'";
-            throw RumorException.failed(directory + " contains the files of " + keys
+
+            throw RumorException.failed(directory + " contains the files of " + writer(lines.get(0))
                     + ": use another directory, or delete " + own + " to keep these files");
         }
         for (String line : lines.subList(2, lines.size())) {
@@ -136,6 +141,26 @@ final class FileJournal implements AutoCloseable {
                 replaced.put(parts[2], Optional.of(Base64.getDecoder().decode(parts[1])));
             }
         }
+    }
+
+    private static String writer(String prefix) {
+        if (prefix.startsWith(JOB)) {
+            return "the job '" + prefix.substring(JOB.length(), prefix.length() - 1) + "'";
+        }
+        return prefix.isEmpty() ? "all keys" : "the keys '" + prefix + "'";
+    }
+
+    /// The last good version, for a reader that takes no lock and changes nothing.
+    static SortedMap<String, byte[]> readGood(Path directory) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        Path file = directory.resolve(FilePaths.RESERVED).resolve("last-good");
+        for (String line : Files.notExists(file) ? List.<String>of() : Files.readAllLines(file)) {
+            String[] parts = line.split(" ", 3);
+            if (parts.length == 3 && parts[0].equals("good")) {
+                files.put(parts[2], Base64.getDecoder().decode(parts[1]));
+            }
+        }
+        return files;
     }
 
     private void loadNotes(String text) throws IOException {

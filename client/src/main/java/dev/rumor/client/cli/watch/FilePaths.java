@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// Converts keys to the paths of files in a directory. A path never leaves the directory.
-final class FilePaths {
+public final class FilePaths {
 
     /// No key can use this file or directory.
-    static final String RESERVED = ".rumor-watch";
+    public static final String RESERVED = ".rumor-watch";
 
     private static final int MAX_NAME_BYTES = 255;
 
     /// Returns the values by relative path: the key without the prefix.
     ///
     /// @param refused called with each key that is not a valid path, and the reason
-    static SortedMap<String, byte[]> of(
+    public static SortedMap<String, byte[]> of(
             String prefix, SortedMap<String, byte[]> values, BiConsumer<String, String> refused) {
         SortedMap<String, byte[]> files = new TreeMap<>();
         values.forEach((key, value) -> {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Replaces the content of single files, and explains the errors.
 @NullMarked
-final class FileWrites {
+public final class FileWrites {
 
     /// Replaces the file atomically if possible. A file that is a mount point, or is in a read-only directory,
     /// can only be overwritten.
@@ -36,6 +36,14 @@ final class FileWrites {
                 write(out, content, file);
             }
         }
+    }
+
+    /// Atomically replaces a file that only this user may read.
+    public static void replacePrivately(Path file, byte[] content) throws IOException {
+        replaceAtomically(
+                file,
+                content,
+                FileAccess.IS_SUPPORTED ? new FileAccess(FileAccess.UNSET, FileAccess.UNSET, 0600) : FileAccess.NONE);
     }
 
     static void replaceAtomically(Path file, byte[] content, FileAccess access) throws IOException {
@@ -78,7 +86,7 @@ final class FileWrites {
     }
 
     /// Returns a message for users.
-    static String message(IOException e) {
+    public static String message(IOException e) {
         if (e instanceof FileSystemException problem) {
             return "cannot write " + problem.getFile() + ": " + reason(problem);
         }

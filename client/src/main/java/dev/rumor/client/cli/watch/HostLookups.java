@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Asks the resolver of this host for many names, within a time limit.
 @NullMarked
-final class HostLookups {
+public final class HostLookups {
 
     private static final int THREADS = 32;
 
@@ -20,7 +20,7 @@ final class HostLookups {
 
     private HostLookups() {}
 
-    static Set<String> unresolved(Set<String> names) {
+    public static Set<String> unresolved(Set<String> names) {
         Set<String> unresolved = ConcurrentHashMap.newKeySet();
         unresolved.addAll(names);
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {

@@ -38,7 +38,7 @@ public record InstanceLine(String template) {
         return field;
     }
 
-    private static int weight(ServiceInstance instance) {
+    public static int weight(ServiceInstance instance) {
         ServiceDefinition definition = instance.definition();
         return instance.status() == CheckStatus.WARNING ? definition.warningWeight() : definition.weight();
     }

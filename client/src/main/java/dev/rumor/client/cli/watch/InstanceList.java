@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The lines of the file that `rumor watch --service` writes.
 @NullMarked
-record InstanceList(String key, List<Line> lines) {
+public record InstanceList(String key, List<Line> lines) {
 
     static final InstanceList NONE = new InstanceList("", List.of());
 
@@ -19,7 +19,7 @@ record InstanceList(String key, List<Line> lines) {
     private static final Pattern IPV4 = Pattern.compile("(?!(255\\.){3}255)(" + OCTET + "\\.){3}" + OCTET);
 
     /// @param instance names the instance in messages
-    record Line(String text, String address, int port, String instance) {
+    public record Line(String text, String address, int port, String instance) {
 
         static Line of(ServiceInstance instance, InstanceLine template) {
             String name =
@@ -28,11 +28,11 @@ record InstanceList(String key, List<Line> lines) {
         }
 
         /// Every program accepts an IPv4 address with a port, so such a line is never the cause of a failure.
-        boolean isAlwaysValid() {
+        public boolean isAlwaysValid() {
             return port != 0 && IPV4.matcher(address).matches();
         }
 
-        boolean hasHostName() {
+        public boolean hasHostName() {
             return !address.contains(":") && !IPV4.matcher(address).matches();
         }
     }

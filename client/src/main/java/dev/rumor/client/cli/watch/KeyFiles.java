@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Files in a directory that contain the values of keys, for `rumor watch --write`.
+/// Files in a directory that contain the values of keys, for `rumor watch --write` and each [FileSet].
 ///
 /// The last good version of the files is also in a [FileJournal], so a change that was interrupted is undone at
 /// the next start. Only files that this class has written are deleted. A problem with one path affects only
@@ -65,6 +65,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private boolean hasRestoredAny;
 
     private final Set<String> blocked = new HashSet<>();
+    private String whyBlocked = "";
     private int refusedKeys;
     private Optional<String> whyOutdated = Optional.empty();
     private boolean wasInterrupted;
@@ -93,10 +94,13 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     /// @param log called with a message for each file that cannot follow its key
     /// @throws RumorException if the directory contains the files of another watch
     static KeyFiles open(Path path, String prefix, AccessOptions options, Consumer<String> log) throws IOException {
-        Path directory = (Files.isDirectory(path) ? path : Files.createDirectories(path)).toRealPath();
-        FileJournal journal = FileJournal.open(directory, prefix);
+        return open(FileJournal.open(path, prefix), options, log);
+    }
+
+    /// The result owns the journal.
+    static KeyFiles open(FileJournal journal, AccessOptions options, Consumer<String> log) throws IOException {
         try {
-            KeyFiles files = new KeyFiles(directory, prefix, options, log, journal);
+            KeyFiles files = new KeyFiles(journal.directory, journal.prefix, options, log, journal);
             if (journal.isChanging) {
                 files.wasInterrupted = true;
                 files.undoInterruptedChange();
@@ -145,6 +149,11 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     @Override
     public int blockedFiles() {
         return blocked.size();
+    }
+
+    /// The problem of one of the [#blockedFiles].
+    String whyBlocked() {
+        return whyBlocked;
     }
 
     @Override
@@ -502,7 +511,8 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
                 throw e;
             }
             blocked.add(path);
-            report("skipped the key '" + prefix + path + "': " + FileWrites.message(e));
+            whyBlocked = FileWrites.message(e);
+            report("skipped the key '" + prefix + path + "': " + whyBlocked);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// @param liveCursor describes these values, also if the watch had no keys
 /// @param withdrawals how often a rollout has withdrawn its values since the watch began
 /// @param instances the lines of the only value, in a watch of a service
-record KeyState(
+public record KeyState(
         String id,
         SortedMap<String, byte[]> values,
         boolean hadKeys,
@@ -68,13 +68,13 @@ record KeyState(
     }
 
     /// After a lost connection, the watch can repeat a state.
-    boolean repeats(KeyState earlier) {
+    public boolean repeats(KeyState earlier) {
         return id.equals(earlier.id)
                 && hadKeys == earlier.hadKeys
                 && writes.readable().equals(earlier.writes.readable());
     }
 
-    static String hash(byte[] content) {
+    public static String hash(byte[] content) {
         return HexFormat.of().formatHex(sha256().digest(content));
     }
 

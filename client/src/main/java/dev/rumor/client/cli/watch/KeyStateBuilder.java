@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Collects the events of a watch into complete states.
 @NullMarked
-final class KeyStateBuilder {
+public final class KeyStateBuilder {
 
     private static final int MAX_COMPLETED = 10_000;
     private static final int MAX_REVERTED_DELETIONS = 10_000;
@@ -44,18 +44,18 @@ final class KeyStateBuilder {
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
 
-    KeyStateBuilder(String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> states) {
+    public KeyStateBuilder(String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> states) {
         this.cursor = cursor;
         this.conflicts = conflicts;
         this.states = states;
     }
 
     /// See [KeyWrites#readable].
-    void setReadable(List<String> prefixes) {
+    public void setReadable(List<String> prefixes) {
         readable = prefixes;
     }
 
-    void handle(KeyEvent event, KeyAttributes attributes) {
+    public void handle(KeyEvent event, KeyAttributes attributes) {
         if (event instanceof KeyEvent.Changed changed) {
             change(changed.value(), attributes);
         } else if (event instanceof KeyEvent.Conflict conflict) {

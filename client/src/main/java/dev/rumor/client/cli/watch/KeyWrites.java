@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param reverted the keys whose last received write is a revert or an undo, including deleted keys
 /// @param readable the prefixes that the watcher may get. The values of other keys are the last ones that it has seen
 @NullMarked
-record KeyWrites(
+public record KeyWrites(
         Map<String, KeyValue> values,
         Map<String, KeyValue> staged,
         Map<String, RecordId> completed,
@@ -24,7 +24,7 @@ record KeyWrites(
 
     static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of(), List.of(""));
 
-    boolean isReadable(String key) {
+    public boolean isReadable(String key) {
         return readable.stream().anyMatch(key::startsWith);
     }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LastLines {
 
-    private static final int MAX_BYTES = 2_000;
+    static final int MAX_BYTES = 2_000;
     private static final int MAX_LINES = 20;
 
     private final byte[] bytes = new byte[MAX_BYTES];

@@ -1,0 +1,86 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.watch.FilePaths;
+import dev.rumor.client.cli.watch.FileSet;
+import dev.rumor.client.text.HiddenValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Prints how the files of a job would change. It never prints a decrypted value, or an installed file with secrets.
+///
+/// @param undeployed see [Layers#merge]
+@NullMarked
+record DryRun(
+        Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
+
+    void print(Output out) throws StepFailure {
+        Job job = layers.job();
+        JobData data = new JobData(layers.merge(state.keys(), undeployed).keys(), state.instances());
+        Renderer masking = new Renderer(job, true);
+        masking.requireFiles(data.keys());
+        try {
+            compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
+        } catch (StepFailure masked) {
+            if (job.identity().filter(Files::isReadable).isEmpty()) {
+                throw masked;
+            }
+            try {
+                compare(new Renderer(job, false), data, new KeyDiff(out, false, new HiddenValues(List.of("*"))));
+            } catch (StepFailure real) {
+                throw new StepFailure(real.reason() + "; with placeholders for the secrets: " + masked.reason());
+            }
+        }
+    }
+
+    private void compare(Renderer renderer, JobData data, KeyDiff diff) throws StepFailure {
+        Map<String, byte[]> after = renderer.render(data).files();
+        Map<String, byte[]> before = undeployed.isEmpty() ? installed(renderer, after.keySet()) : deployed(renderer);
+        SortedSet<String> paths = new TreeSet<>(before.keySet());
+        paths.addAll(after.keySet());
+        paths.removeIf(path -> Arrays.equals(before.get(path), after.get(path)));
+        Path directory = layers.job().target().directory().orElse(Path.of(""));
+        paths.forEach(path -> diff.printFile(directory.resolve(path).toString(), before.get(path), after.get(path)));
+        diff.out().flush();
+        log.accept("would change " + paths.size() + (paths.size() == 1 ? " file" : " files"));
+    }
+
+    /// A pull request can contain the first version, or the fix of a broken one.
+    private Map<String, byte[]> deployed(Renderer renderer) {
+        try {
+            return renderer.render(new JobData(layers.merge(state.keys()).keys(), state.instances()))
+                    .files();
+        } catch (StepFailure | RumorException e) {
+            log.accept("all files count as new, because the deployed keys fail: " + e.getMessage());
+            return Map.of();
+        }
+    }
+
+    private Map<String, byte[]> installed(Renderer renderer, Set<String> paths) throws StepFailure {
+        Optional<Path> directory = layers.job().target().directory();
+        if (directory.isEmpty()) {
+            return Map.of();
+        } else if (layers.job().identity().isPresent()) {
+            JobData saved = new SavedData(directory.get().resolve(FilePaths.RESERVED), layers.fingerprint()).data();
+            log.accept("the files can contain secrets, so this is a comparison with the last applied keys");
+            return saved == null ? Map.of() : renderer.render(saved).files();
+        }
+        try {
+            return FileSet.read(directory.get(), paths);
+        } catch (IOException e) {
+            throw RumorException.failed(JobFile.cannotRead(directory.get(), e));
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.KeyScope;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.LocalHost;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.WatchReporter;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.watch.AccessOptions;
+import dev.rumor.client.cli.watch.ApplyStatus;
+import dev.rumor.client.cli.watch.CommandGate;
+import dev.rumor.client.cli.watch.FileSet;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// A job with its directory and its connections, until a node refuses it or the tags of the host change.
+@NullMarked
+final class JobRun implements AutoCloseable {
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(5);
+
+    private final Job job;
+    private final NodeOptions node;
+    private final Consumer<String> log;
+    private final FileSet files;
+    private final ApplyStatus status = new ApplyStatus(System::nanoTime);
+    private volatile Optional<JobSources> sources = Optional.empty();
+    private volatile Optional<KeyScope> scope = Optional.empty();
+
+    /// Undoes an interrupted change, also if the daemon is down.
+    JobRun(Job job, NodeOptions node, Consumer<String> log) throws IOException {
+        this.job = job;
+        this.node = node;
+        this.log = log;
+        Job.Target target = job.target();
+        Path directory =
+                target.directory().isPresent() ? target.directory().get() : Files.createTempDirectory("rumor-job");
+        files = new FileSet(directory, job.name(), AccessOptions.of(target.mode(), target.owner()), log);
+    }
+
+    static LocalHost host(NodeOptions node) {
+        try (RumorClient client = node.connect()) {
+            return client.localHost();
+        }
+    }
+
+    /// Reads the current state, and is no gate.
+    static JobSources.State read(
+            Layers layers, NodeOptions node, ClientIdentity identity, String cursor, Consumer<String> log)
+            throws InterruptedException {
+        Job job = layers.job();
+        try (WatchReporter reporter = new WatchReporter(job.name(), () -> "");
+                JobSources once = new JobSources(
+                        reporter.openJob(
+                                job.name(), layers.watched(), false, node.addresses(), node.options(), identity, log),
+                        job.sources().services())) {
+            once.start(node, cursor, state -> {});
+            return once.next(System.nanoTime(), OptionalLong.empty());
+        }
+    }
+
+    /// Returns whether the program runs with the current keys.
+    boolean applyOnce() throws InterruptedException {
+        Layers layers = new Layers(job, host(node));
+        JobUpdater updater = new JobUpdater(layers, files, node.environment(), log);
+        JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
+        JobUpdater.Outcome outcome = updater.update(state.keys(), state.instances(), false);
+        if (!outcome.problem().isEmpty()) {
+            log.accept(outcome.problem());
+        }
+        return outcome.failure().isEmpty();
+    }
+
+    /// Applies each change, and returns when the daemon has another name or other tags.
+    ///
+    /// @param started runs when the job has all its connections
+    void follow(Runnable started) throws InterruptedException {
+        Layers layers = new Layers(job, host(node));
+        JobUpdater updater = new JobUpdater(layers, files, node.environment(), log);
+        try (WatchReporter reporter = new WatchReporter(job.name(), status::problem);
+                KeyWatch watch = reporter.openJob(
+                        job.name(),
+                        layers.watched(),
+                        true,
+                        node.addresses(),
+                        node.options(),
+                        node.identity(false),
+                        log);
+                CommandGate gate = new CommandGate(watch, () -> scope.ifPresent(watch::reportScope));
+                JobSources opened = new JobSources(watch, job.sources().services())) {
+            status.setListener(reporter::reportNow);
+            opened.start(node, updater.savedCursor(), gate::received);
+            sources = Optional.of(opened);
+            started.run();
+            applyChanges(layers.host(), updater, opened, gate);
+        }
+    }
+
+    private void applyChanges(LocalHost host, JobUpdater updater, JobSources opened, CommandGate gate)
+            throws InterruptedException {
+        OptionalLong retryNanos = OptionalLong.empty();
+        Duration pause = FIRST_RETRY;
+        String lastProblem = "";
+        String lastKeys = "";
+        while (true) {
+            JobSources.State state = opened.next(updater.pauseEndNanos(), retryNanos);
+            if (!state.host().equals(Optional.of(host))) {
+                return;
+            }
+            status.started(job.commands().timeout(), opened::hasChanged);
+            JobUpdater.Outcome outcome = updater.update(state.keys(), state.instances(), state.isRetry());
+            String problem = outcome.problem();
+            scope = Optional.of(outcome.scope());
+            gate.finished(state.keys(), outcome.failure());
+            status.finished(problem.isEmpty() ? files.laterEdits() : () -> problem);
+            if (!problem.equals(lastProblem)) {
+                log.accept(problem.isEmpty() ? "the files are current again" : problem);
+            }
+            boolean isFirst = retryNanos.isEmpty() || !state.keys().id().equals(lastKeys);
+            if (problem.isEmpty()) {
+                retryNanos = OptionalLong.empty();
+            } else if (isFirst || state.isRetry()) {
+                pause = isFirst ? FIRST_RETRY : Collections.min(List.of(pause.multipliedBy(2), MAX_RETRY));
+                retryNanos = OptionalLong.of(System.nanoTime() + pause.toNanos());
+            }
+            lastProblem = problem;
+            lastKeys = state.keys().id();
+        }
+    }
+
+    /// Can be called on any thread.
+    ///
+    /// @param credentials empty to keep the connections
+    void reload(Optional<ConnectOptions> credentials) {
+        sources.ifPresent(opened -> {
+            credentials.ifPresent(opened::reconnect);
+            opened.retry();
+        });
+    }
+
+    /// Undoes an unfinished change. Can be called on any thread.
+    @Override
+    public synchronized void close() {
+        try {
+            files.close();
+            if (job.target().directory().isEmpty() && Files.exists(files.directory())) {
+                try (Stream<Path> all = Files.walk(files.directory())) {
+                    all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+                }
+            }
+        } catch (IOException | RumorException e) {
+            log.accept(StepFailure.describe(e));
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.LocalHost;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.ServiceWatch;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.watch.KeyState;
+import dev.rumor.client.cli.watch.KeyStateBuilder;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Receives the keys and the services of a job on threads of their own, and keeps only their newest state.
+@NullMarked
+final class JobSources implements AutoCloseable {
+
+    /// @param host of the daemon that has sent the keys
+    /// @param isRetry whether the time of a retry has come, or the operator has asked for one
+    record State(KeyState keys, Optional<LocalHost> host, SortedMap<String, Instance> instances, boolean isRetry) {}
+
+    private final KeyWatch keyWatch;
+    private final List<String> services;
+    private final List<ServiceWatch> serviceWatches = new CopyOnWriteArrayList<>();
+    private final Map<String, Map<String, Instance>> instances = new HashMap<>();
+    private @Nullable KeyState keys;
+    private Optional<LocalHost> host = Optional.empty();
+    private @Nullable RuntimeException failure;
+    private boolean hasChanged;
+    private boolean mustRetry;
+
+    /// The return to the stable values protects this host, so it does not wait for the pause.
+    private boolean hasWithdrawal;
+
+    JobSources(KeyWatch keyWatch, List<String> services) {
+        this.keyWatch = keyWatch;
+        this.services = services;
+    }
+
+    /// @param cursor of the last keys that an earlier process has applied
+    /// @param observer receives each complete state of the keys on another thread, also a repeated one
+    void start(NodeOptions node, String cursor, Consumer<KeyState> observer) {
+        KeyStateBuilder builder = new KeyStateBuilder(cursor, conflict -> {}, observer.andThen(this::setKeys));
+        follow(keyWatch, event -> {
+            builder.setReadable(keyWatch.readablePrefixes());
+            builder.handle(event, keyWatch.attributes());
+        });
+        for (String service : services) {
+            // The watch of the keys already logs a lost connection.
+            ServiceWatch watch = ServiceWatch.open(service, node.addresses(), node.options(), message -> {});
+            serviceWatches.add(watch);
+            follow(watch, all -> setInstances(service, Instance.healthy(all)));
+        }
+    }
+
+    private <T> void follow(Iterator<T> watch, Consumer<T> receiver) {
+        Thread thread = new Thread(() -> watch.forEachRemaining(receiver), "rumor-job-source");
+        thread.setUncaughtExceptionHandler((any, e) ->
+                fail(e instanceof RumorException known ? known : RumorException.failed(StepFailure.describe(e))));
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private synchronized void setKeys(KeyState state) {
+        hasChanged |= keys == null || !state.repeats(keys) || !host.equals(keyWatch.host());
+        hasWithdrawal |= keys != null && state.withdrawals() != keys.withdrawals();
+        keys = state;
+        host = keyWatch.host();
+        notifyAll();
+    }
+
+    private synchronized void setInstances(String service, Map<String, Instance> healthy) {
+        hasChanged |= !healthy.equals(instances.put(service, healthy));
+        notifyAll();
+    }
+
+    private synchronized void fail(RuntimeException reason) {
+        failure = reason;
+        notifyAll();
+    }
+
+    synchronized boolean hasChanged() {
+        return hasChanged;
+    }
+
+    /// Waits until all sources are known, and then for a change or a retry.
+    ///
+    /// @param pauseEndNanos changes before this time are combined
+    /// @throws RumorException if a node refuses a watch permanently
+    synchronized State next(long pauseEndNanos, OptionalLong retryNanos) throws InterruptedException {
+        while (failure == null) {
+            long now = System.nanoTime();
+            long untilRetry = retryNanos.isPresent() ? retryNanos.getAsLong() - now : Long.MAX_VALUE;
+            long wait = mustRetry || hasWithdrawal ? 0 : Math.max(pauseEndNanos - now, hasChanged ? 0 : untilRetry);
+            if (keys == null || instances.size() < services.size()) {
+                wait();
+            } else if (wait > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, wait);
+            } else {
+                return take(keys, mustRetry || untilRetry <= 0);
+            }
+        }
+        throw failure;
+    }
+
+    private State take(KeyState newest, boolean isRetry) {
+        SortedMap<String, Instance> all = new TreeMap<>();
+        instances.values().forEach(all::putAll);
+        hasChanged = false;
+        hasWithdrawal = false;
+        mustRetry = false;
+        return new State(newest, host, all, isRetry);
+    }
+
+    synchronized void retry() {
+        mustRetry = true;
+        notifyAll();
+    }
+
+    void reconnect(ConnectOptions options) {
+        keyWatch.reconnect(options);
+        serviceWatches.forEach(each -> each.reconnect(options));
+    }
+
+    @Override
+    public void close() {
+        keyWatch.close();
+        serviceWatches.forEach(ServiceWatch::close);
+    }
+}

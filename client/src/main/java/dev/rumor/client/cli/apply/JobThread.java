@@ -1,0 +1,80 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.cli.common.NodeOptions;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one job on a thread of its own, and starts it again after each error.
+@NullMarked
+final class JobThread {
+    private static final long RESTART_MILLIS = 2_000;
+
+    final Job job;
+    private final NodeOptions node;
+    private final Consumer<String> log;
+    private final Thread thread;
+    private volatile Optional<JobRun> run = Optional.empty();
+    private volatile boolean isStopped;
+
+    /// @param predecessor the stopped version of the job, which must release the directory first
+    JobThread(Job job, @Nullable JobThread predecessor, NodeOptions node, Consumer<String> log) {
+        this.job = job;
+        this.node = node;
+        this.log = log;
+        Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
+        thread = new Thread(() -> repeat(earlier), "rumor-job");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void repeat(Optional<Thread> predecessor) {
+        ProblemReport report = new ProblemReport(job.name(), node);
+        try {
+            if (predecessor.isPresent()) {
+                predecessor.get().join();
+            }
+            while (!isStopped) {
+                runOnce(report);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            report.set("");
+        }
+    }
+
+    private void runOnce(ProblemReport report) throws InterruptedException {
+        try (JobRun opened = new JobRun(job, node, log)) {
+            run = Optional.of(opened);
+            if (!isStopped) {
+                opened.follow(() -> report.set(""));
+            }
+        } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            if (!isStopped && report.set("cannot run: " + StepFailure.describe(e))) {
+                log.accept(StepFailure.describe(e) + "; trying again");
+            }
+            Thread.sleep(RESTART_MILLIS);
+        }
+    }
+
+    void reload(Optional<ConnectOptions> credentials) {
+        run.ifPresent(each -> each.reload(credentials));
+    }
+
+    /// Undoes an unfinished change, and ends its command. The disk can hang, so the returned thread does this.
+    Thread stop() {
+        isStopped = true;
+        Thread stopper = new Thread(
+                () -> {
+                    run.ifPresent(JobRun::close); // first, because an interrupt would abort a write
+                    thread.interrupt();
+                },
+                "rumor-job-stop");
+        stopper.start();
+        return stopper;
+    }
+}

@@ -1,0 +1,213 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.KeyScope;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.watch.CommandGate;
+import dev.rumor.client.cli.watch.FileSet;
+import dev.rumor.client.cli.watch.FileWrites;
+import dev.rumor.client.cli.watch.HostLookups;
+import dev.rumor.client.cli.watch.KeyState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Applies each state of a job's sources, and describes the result for deployments and `rumor doctor`.
+@NullMarked
+final class JobUpdater {
+
+    /// No text quotes a secret.
+    ///
+    /// @param failure why the program does not run with the current keys
+    /// @param problem also names instances that are left out; empty if there is none
+    record Outcome(Optional<CommandGate.Failure> failure, String problem, KeyScope scope) {}
+
+    private final Layers layers;
+    private final FileSet files;
+    private final Renderer renderer;
+    private final Pipeline pipeline;
+    private final ChangeSearch search;
+    private final SavedData saved;
+    private final Path rolloutFile;
+    private Optional<BeforeRollout> rollout;
+    private @Nullable KeyState attempted;
+
+    /// Either the keys of [#attempted], or the reason why the job does not try them.
+    private Optional<Layers.Merged> wanted = Optional.empty();
+
+    private Optional<StepFailure> refusal = Optional.empty();
+    private boolean hasProblem;
+
+    JobUpdater(Layers layers, FileSet files, Map<String, String> connection, Consumer<String> log) {
+        this.layers = layers;
+        this.files = files;
+        renderer = new Renderer(layers.job(), false);
+        pipeline = new Pipeline(layers.job(), renderer, files, connection, log);
+        search = new ChangeSearch(pipeline, HostLookups::unresolved);
+        saved = new SavedData(files.privateDirectory(), layers.fingerprint());
+        search.working = saved.data();
+        rolloutFile = files.privateDirectory().resolve("rollout");
+        rollout = BeforeRollout.load(rolloutFile, layers.fingerprint());
+    }
+
+    String savedCursor() {
+        return saved.cursor();
+    }
+
+    long pauseEndNanos() {
+        return pipeline.pauseEndNanos();
+    }
+
+    /// @param isRetry whether to try the changes again that have failed
+    Outcome update(KeyState state, SortedMap<String, Instance> instances, boolean isRetry) {
+        boolean isNew = attempted == null || !state.repeats(attempted);
+        attempted = state;
+        if (isNew || isRetry) {
+            chooseKeys(state);
+        }
+        if (isRetry) {
+            search.retryInstances();
+        }
+        if (isNew || !hasProblem) { // a rejected change is not rendered again, but the keys of its fix must count
+            renderer.readNames.clear();
+            renderer.readPrefixes.clear();
+        }
+        ChangeSearch.Result result = search.update(wanted.map(Layers.Merged::keys), instances);
+        Optional<StepFailure> failure = refusal.or(result::failure).or(() -> unsignedRollout(state));
+        try {
+            if (isNew
+                    && !result.works()
+                    && failure.filter(each -> each.wasReloaded).isPresent()) {
+                keepRevert(state);
+            }
+            saved.save(search.working, state.cursor());
+        } catch (IOException | StepFailure e) {
+            failure = failure.or(() -> Optional.of(new StepFailure(StepFailure.describe(e))));
+        }
+        Optional<CommandGate.Failure> published = failure.map(this::publish);
+        String problem = published.map(CommandGate.Failure::reason).orElseGet(() -> describe(result.omitted()));
+        hasProblem = !problem.isEmpty();
+        return new Outcome(published, problem, scope());
+    }
+
+    private void chooseKeys(KeyState state) {
+        search.retryKeys();
+        try {
+            followRollouts(state);
+            JobData working = search.working;
+            if (!state.hadKeys() && working != null && !working.keys().values().isEmpty()) {
+                throw RumorException.failed(
+                        "the node has no keys of the sources, but it may have lost its data; the files remain until one is set");
+            }
+            Layers.Merged merged = layers.merge(state);
+            if (working == null) {
+                renderer.requireFiles(merged.keys());
+            }
+            wanted = Optional.of(merged);
+            refusal = Optional.empty();
+        } catch (IOException | StepFailure | RumorException e) {
+            wanted = Optional.empty();
+            refusal = Optional.of(new StepFailure(StepFailure.describe(e)));
+        }
+    }
+
+    /// Saves the way back before any staged value reaches a file.
+    private void followRollouts(KeyState state) throws IOException, StepFailure {
+        if (rollout.isPresent()) {
+            boolean isWithdrawn = rollout.get().isWithdrawn(state.writes());
+            if (isWithdrawn) {
+                search.working = rollout.get().data().orElse(null);
+                files.restoreOriginals();
+                pipeline.force(rollout.get().files());
+                saved.save(search.working, state.cursor());
+            }
+            if (isWithdrawn || !rollout.get().isStaged(state.writes())) {
+                Files.deleteIfExists(rolloutFile);
+                rollout = Optional.empty();
+            }
+        }
+        if (rollout.isEmpty()) {
+            files.forgetOriginals();
+        }
+        Map<String, List<String>> staged = BeforeRollout.stagedIn(state.writes());
+        if (!staged.equals(rollout.map(BeforeRollout::staged).orElse(Map.of()))) {
+            BeforeRollout next = rollout.map(open -> new BeforeRollout(staged, open.files(), open.data()))
+                    .orElseGet(() -> new BeforeRollout(staged, files.lastGood(), Optional.ofNullable(search.working)));
+            next.save(rolloutFile, layers.fingerprint());
+            rollout = Optional.of(next);
+        }
+    }
+
+    /// The previous files fail too, and may be the reason why the program cannot start.
+    private void keepRevert(KeyState state) throws StepFailure {
+        JobData working = search.working;
+        if (working != null
+                && wanted.isPresent()
+                && layers.isRevert(working.keys(), wanted.get().keys(), state)) {
+            JobData reverted = new JobData(wanted.get().keys(), working.instances());
+            pipeline.force(renderer.render(reverted).files());
+            search.working = reverted;
+        }
+    }
+
+    /// An ignored key must not count as tested.
+    private Optional<StepFailure> unsignedRollout(KeyState state) {
+        return withheld().stream()
+                .filter(state.writes().staged()::containsKey)
+                .findFirst()
+                .map(key -> new StepFailure("no manifest lists '" + key + "'; use 'rumor deploy --sign'"));
+    }
+
+    /// The keys that would affect the files if a manifest listed them.
+    private List<String> withheld() {
+        return scope(Set.of()).affected(wanted.map(Layers.Merged::unlisted).orElse(List.of()));
+    }
+
+    /// A manifest matters only while a new one alone could change the files.
+    private KeyScope scope() {
+        return scope(wanted.isEmpty() || !withheld().isEmpty() ? layers.manifests() : Set.of());
+    }
+
+    private KeyScope scope(Set<String> manifests) {
+        boolean knowsReads = wanted.isPresent() && search.working != null;
+        return new KeyScope(
+                layers.prefixes(),
+                Set.copyOf(renderer.readNames),
+                knowsReads ? List.copyOf(renderer.readPrefixes) : List.of(""),
+                layers.job().patterns(),
+                wanted.map(Layers.Merged::overridden).orElse(Set.of()),
+                manifests);
+    }
+
+    private String describe(SortedMap<String, StepFailure> omitted) {
+        String more = omitted.size() > 1 ? " and " + (omitted.size() - 1) + " more" : "";
+        return omitted.entrySet().stream()
+                .findFirst()
+                .map(first -> "left out the change of the instance " + first.getKey() + more + ": "
+                        + publish(first.getValue()).reason())
+                .orElse("");
+    }
+
+    /// The details of a job with secrets stay in a private file.
+    private CommandGate.Failure publish(StepFailure failure) {
+        if (layers.job().identity().isEmpty() || failure.details.isEmpty()) {
+            return new CommandGate.Failure(failure.reason(), failure.details);
+        }
+        Path file = files.privateDirectory().resolve("error");
+        try {
+            FileWrites.replacePrivately(
+                    file, (failure.reason() + "\n" + failure.details + "\n").getBytes(StandardCharsets.UTF_8));
+            return new CommandGate.Failure(failure.reason() + "; see " + file, "");
+        } catch (IOException e) {
+            return new CommandGate.Failure(failure.reason() + "; " + FileWrites.message(e), "");
+        }
+    }
+}

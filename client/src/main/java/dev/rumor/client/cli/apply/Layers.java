@@ -1,0 +1,127 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.LocalHost;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.signing.SignedSets;
+import dev.rumor.client.cli.watch.KeyState;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Verifies the keys of a job's prefixes on one host, and lets later prefixes override earlier ones.
+@NullMarked
+record Layers(Job job, LocalHost host, List<String> prefixes) {
+
+    /// @param overridden the keys, also absent ones, that a later prefix hides
+    /// @param unlisted the keys that the job ignores because no manifest lists them
+    record Merged(JobData.Keys keys, Set<String> overridden, List<String> unlisted) {}
+
+    Layers(Job job, LocalHost host) {
+        this(job, host, job.sources().prefixesOf(host));
+    }
+
+    Set<String> manifests() {
+        Set<String> keys = new TreeSet<>();
+        if (!job.sources().signers().isEmpty()) {
+            prefixes.forEach(prefix -> keys.addAll(SignedSets.manifestKeys(prefix)));
+        }
+        return keys;
+    }
+
+    List<String> watched() {
+        return Stream.concat(prefixes.stream(), manifests().stream()).distinct().toList();
+    }
+
+    /// Saved keys are valid only for the settings that have selected and verified them.
+    String fingerprint() {
+        return KeyState.hash(List.of(prefixes, job.patterns(), job.sources().signers())
+                .toString()
+                .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// @throws RumorException if the keys are incomplete or not signed
+    Merged merge(KeyState state) {
+        return merge(state, Map.of());
+    }
+
+    /// @param undeployed the keys that replace all keys of a prefix, and need no signature
+    Merged merge(KeyState state, Map<String, Map<String, byte[]>> undeployed) {
+        List<String> deployed = prefixes.stream()
+                .filter(prefix -> undeployed.keySet().stream().noneMatch(prefix::startsWith))
+                .toList();
+        SortedMap<String, byte[]> trusted = new TreeMap<>(verify(deployed, state));
+        undeployed.forEach((prefix, keys) -> {
+            trusted.keySet().removeIf(key -> key.startsWith(prefix));
+            trusted.putAll(keys);
+        });
+        Map<String, ByteBuffer> values = new TreeMap<>();
+        Set<String> overridden = new HashSet<>();
+        Map<String, String> winners = new HashMap<>();
+        for (int k = 0; k < prefixes.size(); k++) {
+            String prefix = prefixes.get(k);
+            List<String> earlier = prefixes.subList(0, k);
+            trusted.forEach((key, value) -> {
+                if (key.startsWith(prefix) && isValue(key, value)) {
+                    String name = key.substring(prefix.length());
+                    values.put(name, ByteBuffer.wrap(value));
+                    winners.put(name, key);
+                    earlier.forEach(each -> overridden.add(each + name));
+                }
+            });
+        }
+        winners.values().forEach(overridden::remove); // with nested prefixes, a key has several names
+        List<String> unlisted = state.values().keySet().stream()
+                .filter(key -> !trusted.containsKey(key) && !SignedSets.isManifest(key))
+                .toList();
+        return new Merged(new JobData.Keys(values, job.localFiles(), host), overridden, unlisted);
+    }
+
+    /// The tools of Consul create an empty key for each folder.
+    private static boolean isValue(String key, byte[] value) {
+        return !SignedSets.isManifest(key) && !(key.endsWith("/") && value.length == 0);
+    }
+
+    private SortedMap<String, byte[]> verify(List<String> sources, KeyState state) {
+        missingRight(sources, state).ifPresent(problem -> {
+            throw RumorException.failed(problem);
+        });
+        List<String> signers = job.sources().signers();
+        try {
+            return signers.isEmpty() ? state.values() : SignedSets.verify(sources, signers, state.values());
+        } catch (RumorException e) {
+            throw missingRight(manifests(), state)
+                    .map(problem -> RumorException.failed(e.getMessage() + "; " + problem))
+                    .orElse(e);
+        }
+    }
+
+    private static Optional<String> missingRight(Collection<String> keys, KeyState state) {
+        return keys.stream()
+                .filter(key -> !state.writes().isReadable(key))
+                .findFirst()
+                .map(key -> "the right 'get' is missing for '" + key + "'");
+    }
+
+    /// Whether only reverts have made the difference.
+    boolean isRevert(JobData.Keys before, JobData.Keys after, KeyState state) {
+        return before.localFiles().equals(after.localFiles())
+                && !before.values().equals(after.values())
+                && Stream.concat(before.values().keySet().stream(), after.values().keySet().stream())
+                        .filter(name -> !Objects.equals(
+                                before.values().get(name), after.values().get(name)))
+                        .allMatch(name -> prefixes.stream()
+                                .anyMatch(prefix -> state.writes().reverted().contains(prefix + name)));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.watch.ChangeCommand;
+import dev.rumor.client.cli.watch.FileSet;
+import dev.rumor.client.text.Quantity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// One attempt of a job: render, install, check, reload and confirm. After a failure, the directory has the previous
+/// files.
+@NullMarked
+final class Pipeline implements ChangeSearch.Steps {
+    private static final long FIRST_CONFIRM_PAUSE_MILLIS = 50;
+    private static final long MAX_CONFIRM_PAUSE_MILLIS = 1_000;
+
+    private final Job job;
+    private final Renderer renderer;
+    private final FileSet files;
+    private final Map<String, String> environment;
+    private final Consumer<String> log;
+    private long pauseEndNanos = System.nanoTime();
+
+    /// @param connection see [ChangeCommand#connection]
+    Pipeline(Job job, Renderer renderer, FileSet files, Map<String, String> connection, Consumer<String> log) {
+        this.job = job;
+        this.renderer = renderer;
+        this.files = files;
+        this.log = log;
+        environment = new HashMap<>(connection);
+        environment.put("RUMOR_DIRECTORY", files.directory().toString());
+    }
+
+    /// When the next change may begin.
+    long pauseEndNanos() {
+        return pauseEndNanos;
+    }
+
+    @Override
+    public void apply(JobData data, boolean mustCheck) throws StepFailure {
+        Renderer.Rendered rendered = renderer.render(data);
+        apply(rendered.files(), rendered.revision(), mustCheck);
+    }
+
+    /// @param revision empty if it is unknown, so that nothing can be confirmed
+    private void apply(Map<String, byte[]> contents, String revision, boolean mustCheck) throws StepFailure {
+        environment.put("RUMOR_REVISION", revision);
+        try {
+            files.install(contents);
+            int changed = files.unconfirmed().size();
+            if (changed > 0 || mustCheck) {
+                run("check", job.commands().check());
+            }
+            if (changed > 0) {
+                reload();
+                if (!revision.isEmpty()) {
+                    confirm();
+                }
+            }
+            files.commit(true);
+            if (changed > 0 && !revision.isEmpty()) {
+                log.accept("applied revision " + revision + ", which changes " + changed
+                        + (changed == 1 ? " file" : " files"));
+            }
+        } catch (StepFailure | IOException | RumorException e) {
+            throw undo(e);
+        }
+    }
+
+    @Override
+    public void reloadPrevious() throws StepFailure {
+        if (!files.unconfirmed().isEmpty()) {
+            apply(files.lastGood(), "", false);
+        }
+    }
+
+    /// Installs files without running a command. The next attempt runs the commands.
+    void force(Map<String, byte[]> contents) throws StepFailure {
+        try {
+            files.install(contents);
+            files.commit(false);
+        } catch (IOException | RumorException e) {
+            throw undo(e);
+        }
+    }
+
+    private StepFailure undo(Exception cause) {
+        StepFailure failure = cause instanceof StepFailure step ? step : new StepFailure(StepFailure.describe(cause));
+        try {
+            files.restore(failure.wasReloaded);
+        } catch (IOException | RumorException e) {
+            log.accept("cannot finish the return to the previous files: " + StepFailure.describe(e));
+        }
+        return failure;
+    }
+
+    private void reload() throws StepFailure {
+        if (job.commands().reload().isPresent()) {
+            try {
+                run("reload", job.commands().reload());
+            } finally {
+                pauseEndNanos = System.nanoTime() + job.commands().pause().toNanos();
+            }
+        }
+    }
+
+    /// Most programs take their files some time after the signal.
+    private void confirm() throws StepFailure {
+        Duration limit = job.commands().confirmTimeout();
+        long start = System.nanoTime();
+        for (long pause = FIRST_CONFIRM_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_CONFIRM_PAUSE_MILLIS)) {
+            try {
+                run("confirm", job.commands().confirm());
+                return;
+            } catch (StepFailure e) {
+                if (System.nanoTime() - start >= limit.toNanos()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw new StepFailure(
+                            "the program has not taken the files within " + Quantity.format(limit) + "; " + e.reason(),
+                            e.details,
+                            true);
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+        }
+    }
+
+    private void run(String step, Optional<String> text) throws StepFailure {
+        if (text.isEmpty()) {
+            return;
+        }
+        boolean confirms = step.equals("confirm");
+        Duration limit =
+                confirms ? job.commands().confirmTimeout() : job.commands().timeout();
+        Path output = job.identity().isPresent() ? files.privateDirectory().resolve("output") : null;
+        try {
+            new ChangeCommand(text.get(), "", environment, ChangeCommand.FIRST_WARNING, limit)
+                    .run(files.unconfirmed(), log, confirms ? "confirm_timeout" : "timeout", output);
+        } catch (ChangeCommand.FailedException e) {
+            throw new StepFailure(step + ": " + e.getMessage(), e.lastLines, !step.equals("check"));
+        } catch (IOException e) {
+            throw new StepFailure(step + ": " + StepFailure.describe(e), "", !step.equals("check"));
+        }
+    }
+}

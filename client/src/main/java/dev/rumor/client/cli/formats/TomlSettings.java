@@ -1,0 +1,96 @@
+package dev.rumor.client.cli.formats;
+
+import dev.rumor.client.RumorException;
+import dev.rumor.client.text.Suggestion;
+import dev.rumor.client.text.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/// A TOML file without tables. Each error is a [RumorException] that names the line.
+@NullMarked
+public final class TomlSettings {
+    private final String text;
+    private final Map<String, DocumentNode> fields;
+
+    public TomlSettings(byte[] content, List<String> known) {
+        text = Utf8.withoutMark(new String(content, StandardCharsets.UTF_8))
+                .replace("\r\n", "\n")
+                .replace('\r', '\n');
+        if (Utf8.decode(content).isEmpty()) {
+            throw InputKey.error(lineAt(text.indexOf('\uFFFD')), "the text is not valid UTF-8");
+        }
+        fields = TomlDocuments.parse(text).get(0) instanceof DocumentNode.Mapping all ? all.fields() : Map.of();
+        for (String name : fields.keySet()) {
+            if (!known.contains(name)) {
+                String similar = Suggestion.of(name, known);
+                throw error(
+                        name, "unknown setting" + (similar.isEmpty() ? "; use " + String.join(", ", known) : similar));
+            }
+        }
+    }
+
+    /// @param parse can throw an [IllegalArgumentException] with the cause
+    public <T> Optional<T> text(String name, Function<String, T> parse) {
+        return Optional.ofNullable(fields.get(name)).map(node -> convert(name, node, parse));
+    }
+
+    /// An empty list is an error, because a generator with a missing variable must not switch a setting off.
+    public <T> List<T> list(String name, Function<String, T> parse) {
+        DocumentNode node = fields.get(name);
+        if (node == null) {
+            return List.of();
+        }
+        if (!(node instanceof DocumentNode.Sequence list) || list.items().isEmpty()) {
+            throw error(name, "must be a list of at least one text, as in [\"a\", \"b\"]");
+        }
+        return list.items().stream().map(each -> convert(name, each, parse)).toList();
+    }
+
+    public boolean flag(String name) {
+        DocumentNode node = fields.get(name);
+        if (node instanceof DocumentNode.Scalar value && value.text().matches("true|false")) {
+            return Boolean.parseBoolean(value.text());
+        } else if (node != null) {
+            throw error(name, "must be true or false");
+        }
+        return false;
+    }
+
+    private <T> T convert(String name, DocumentNode node, Function<String, T> parse) {
+        if (!(node instanceof DocumentNode.Scalar value) || value.isLiteral()) {
+            throw error(name, "must be a text in quotes");
+        } else if (value.text().isBlank() || value.text().contains("\0")) {
+            throw error(name, "must not be empty or contain a zero byte");
+        }
+        try {
+            return parse.apply(value.text());
+        } catch (IllegalArgumentException e) {
+            throw error(name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    public RumorException error(String name, String problem) {
+        return InputKey.error(line(name), InputKey.shorten(name) + ": " + problem);
+    }
+
+    /// The library keeps no positions, but each name begins a line. Returns 0 for an absent name.
+    public int line(String name) {
+        Matcher start = Pattern.compile("(?m)^[ \\t\\[]*[\"']?" + Pattern.quote(name) + "[\"']?[ \\t]*[=.\\]]")
+                .matcher(text);
+        return start.find() ? lineAt(start.start()) : 0;
+    }
+
+    private int lineAt(int position) {
+        return 1
+                + (int) text.chars()
+                        .limit(position)
+                        .filter(each -> each == '\n')
+                        .count();
+    }
+}
