@@ -138,6 +138,11 @@
                 </data>
                 <data>
                   <type>file</type>
+                  <src>${project.basedir}/systemd/rumor-apply.service</src>
+                  <dst>/usr/lib/systemd/system/rumor-apply.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
                   <src>${project.basedir}/systemd/rumor-watch@.service</src>
                   <dst>/usr/lib/systemd/system/rumor-watch@.service</dst>
                 </data>

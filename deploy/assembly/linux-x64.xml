@@ -26,6 +26,9 @@
       <source>systemd/rumor.service</source>
     </file>
     <file>
+      <source>systemd/rumor-apply.service</source>
+    </file>
+    <file>
       <source>systemd/rumor-watch@.service</source>
     </file>
     <file>

@@ -22,7 +22,8 @@ class SystemdIT {
     @Test
     void theUnitsHaveNoWarnings() throws IOException {
         String watch = unit("rumor-watch@.service").replace("@", "@nginx");
-        assertThat(ExternalTool.required("systemd-analyze").run("", "verify", "--man=no", unit("rumor.service"), watch))
+        assertThat(ExternalTool.required("systemd-analyze")
+                        .run("", "verify", "--man=no", unit("rumor.service"), unit("rumor-apply.service"), watch))
                 .isEmpty();
     }
 
