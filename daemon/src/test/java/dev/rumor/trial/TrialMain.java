@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             ModelComparison.class,
             HttpReadersTrial.class,
             TokenCostTrial.class,
+            JobCostTrial.class,
             UsageCostTrial.class,
             WriteCostTrial.class
         })

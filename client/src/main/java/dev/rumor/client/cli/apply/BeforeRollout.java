@@ -44,10 +44,9 @@ record BeforeRollout(Map<String, List<String>> staged, Map<String, byte[]> files
         return stagedIn(writes).entrySet().stream().anyMatch(staged.entrySet()::contains);
     }
 
-    /// @param fingerprint see [Layers#fingerprint]
-    static Optional<BeforeRollout> load(Path file, String fingerprint) {
+    static Optional<BeforeRollout> load(Path file, Layers layers) {
         return StateFormat.Decoder.open(file).map(in -> {
-            boolean isValid = in.text().equals(fingerprint);
+            boolean isValid = layers.accepts(in.text());
             return new BeforeRollout(
                     in.map(() -> in.list(in::text)),
                     in.map(in::bytes),

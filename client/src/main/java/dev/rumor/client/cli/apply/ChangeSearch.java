@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,13 @@ final class ChangeSearch {
         /// @param mustCheck whether to run `check` even if no file changes
         void apply(JobData data, boolean mustCheck) throws StepFailure;
 
+        /// Tests the data without a reload, and keeps the previous files.
+        void check(JobData data) throws StepFailure;
+
+        /// Waits for the end of the pause between reloads. Returns false if the search must end for an urgent
+        /// change.
+        boolean awaitTurn();
+
         /// Returns the program to files whose data is unknown.
         void reloadPrevious() throws StepFailure;
     }
@@ -43,7 +52,24 @@ final class ChangeSearch {
     /// @param failure why the program does not run with the wanted keys
     /// @param omitted the keys of the instances whose changes are left out, with the cause
     /// @param works whether the program runs with any data
-    record Result(Optional<StepFailure> failure, SortedMap<String, StepFailure> omitted, boolean works) {}
+    /// @param repair data that has passed `check`, if the program is down and the working data no longer passes it
+    record Result(
+            Optional<StepFailure> failure,
+            SortedMap<String, StepFailure> omitted,
+            boolean works,
+            Optional<JobData> repair) {}
+
+    /// Each kind has a search of its own, so many bad host names do not exclude other changes. Removals come last,
+    /// because a program can refuse an empty service.
+    private enum Kind {
+        IPV4,
+        OTHER_ADDRESS,
+        REMOVAL;
+
+        static Kind of(@Nullable Instance instance) {
+            return instance == null ? REMOVAL : instance.line().isAlwaysValid() ? IPV4 : OTHER_ADDRESS;
+        }
+    }
 
     private record Failed(JobData data, StepFailure cause) {}
 
@@ -53,6 +79,7 @@ final class ChangeSearch {
 
     private final Steps steps;
     private final UnaryOperator<Set<String>> unresolved;
+    private boolean onlyChecks;
 
     // Rejected changes wait for a retry, so that they do not delay the others.
     private final Map<Instance, StepFailure> rejectedInstances = new HashMap<>();
@@ -63,6 +90,7 @@ final class ChangeSearch {
     private final SortedMap<String, StepFailure> omitted = new TreeMap<>();
     private boolean works;
     private long startNanos;
+    private int maxFailures;
 
     /// @param unresolved selects the host names that do not resolve
     ChangeSearch(Steps steps, UnaryOperator<Set<String>> unresolved) {
@@ -88,7 +116,7 @@ final class ChangeSearch {
                 candidate.or(() -> Optional.ofNullable(working).map(JobData::keys));
         if (keys.isEmpty()) {
             returnToWorking();
-            return new Result(Optional.empty(), new TreeMap<>(), false);
+            return new Result(Optional.empty(), new TreeMap<>(), false, Optional.empty());
         }
         JobData target = new JobData(keys.get(), withoutRejected(instances));
         if (!attempt(target)) {
@@ -99,7 +127,18 @@ final class ChangeSearch {
         if (candidate.isPresent()) {
             rejectedKeys = failure;
         }
-        return new Result(Optional.ofNullable(failure == null ? rejectedKeys : failure), new TreeMap<>(omitted), works);
+        return new Result(
+                Optional.ofNullable(failure == null ? rejectedKeys : failure), new TreeMap<>(omitted), works, repair());
+    }
+
+    private Optional<JobData> repair() {
+        boolean isInvalid =
+                !works && failures.stream().anyMatch(each -> each.data().equals(working) && !each.cause().wasReloaded);
+        return failures.stream()
+                .filter(each -> isInvalid && each.cause().wasReloaded)
+                .map(Failed::data)
+                .min(Comparator.comparing(each ->
+                        !each.keys().equals(Objects.requireNonNull(working).keys())));
     }
 
     private SortedMap<String, Instance> withoutRejected(SortedMap<String, Instance> instances) {
@@ -109,31 +148,40 @@ final class ChangeSearch {
     }
 
     private void applyParts(JobData target) {
-        startNanos = System.nanoTime();
+
         if (!works && !findStart(target)) {
             return;
         }
         Map<String, Instance> current = Objects.requireNonNull(working).instances();
-        Map<Boolean, List<String>> changes = Stream.concat(
-                        current.keySet().stream(), target.instances().keySet().stream())
+        Stream.concat(current.keySet().stream(), target.instances().keySet().stream())
                 .distinct()
                 .filter(key ->
                         !Objects.equals(current.get(key), target.instances().get(key)))
-                .collect(Collectors.partitioningBy(
-                        key -> isOrdinary(target.instances().get(key))));
-        for (boolean areOrdinary : List.of(true, false)) {
-            add(shuffled(changes.getOrDefault(areOrdinary, List.of())), target);
-        }
+                .collect(Collectors.groupingBy(
+                        key -> Kind.of(target.instances().get(key)), TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(changes -> {
+                    startLimits();
+                    add(shuffled(changes), target);
+                });
         JobData reached = Objects.requireNonNull(working);
         if (!reached.keys().equals(target.keys())) {
             attempt(new JobData(target.keys(), reached.instances()));
         }
     }
 
+    private void startLimits() {
+        startNanos = System.nanoTime();
+        maxFailures = failures.size() + MAX_FAILURES;
+    }
+
     /// Applies the changes of all these instances, or else of each half of them.
     private void add(List<String> changes, JobData target) {
         JobData base = Objects.requireNonNull(working);
-        boolean mayTry = works && failures.size() < MAX_FAILURES && System.nanoTime() - startNanos < MAX_TIME.toNanos();
+        boolean mayTry = works
+                && failures.size() < maxFailures
+                && System.nanoTime() - startNanos < MAX_TIME.toNanos()
+                && steps.awaitTurn();
         if (changes.isEmpty()
                 || mayTry
                         && attempt(new JobData(base.keys(), replace(base.instances(), changes, target.instances())))) {
@@ -161,11 +209,36 @@ final class ChangeSearch {
             starts.add(new JobData(working.keys(), resolving));
         }
         starts.add(new JobData(target.keys(), resolving));
-        // A program that is down would fail with each sample, and could start with a single instance.
-        for (int k = 0; k < SAMPLES && working == null && !lastFailure(target.keys()).wasReloaded; k++) {
-            starts.add(new JobData(target.keys(), sample(resolving, k)));
+        return starts.stream().anyMatch(this::attempt)
+                || working == null
+                        && checkedPart(target.keys(), resolving)
+                                .filter(this::attempt)
+                                .isPresent();
+    }
+
+    /// Adds instances to a sample, without a reload. Most of each service must pass, because a wrong template can
+    /// work with a single instance.
+    private Optional<JobData> checkedPart(JobData.Keys keys, SortedMap<String, Instance> all) {
+        if (all.size() < SAMPLES || lastFailure(keys).wasReloaded) {
+            return Optional.empty();
         }
-        return starts.stream().anyMatch(this::attempt);
+        ChangeSearch probe = new ChangeSearch(steps, unresolved);
+        probe.onlyChecks = true;
+        if (IntStream.range(0, SAMPLES).noneMatch(k -> probe.attempt(new JobData(keys, sample(all, k))))) {
+            return Optional.empty();
+        }
+        Set<String> bad = probe.update(Optional.of(keys), all).omitted().keySet();
+        Map<String, Integer> majorities = new HashMap<>();
+        all.forEach((key, each) -> majorities.merge(each.service(), bad.contains(key) ? -1 : 1, Integer::sum));
+        return Optional.ofNullable(probe.working).filter(any -> Collections.min(majorities.values()) > 0);
+    }
+
+    private void run(JobData data, boolean mustCheck) throws StepFailure {
+        if (onlyChecks) {
+            steps.check(data);
+        } else {
+            steps.apply(data, mustCheck);
+        }
     }
 
     private SortedMap<String, Instance> resolving(SortedMap<String, Instance> all) {
@@ -199,7 +272,7 @@ final class ChangeSearch {
             return false;
         }
         try {
-            steps.apply(data, !failures.isEmpty() && !works);
+            run(data, !failures.isEmpty() && !works);
             working = data;
             works = true;
             return true;
@@ -222,7 +295,7 @@ final class ChangeSearch {
             if (data == null) {
                 steps.reloadPrevious();
             } else {
-                steps.apply(data, true);
+                run(data, true);
                 works = true;
             }
         } catch (StepFailure e) {
@@ -238,11 +311,6 @@ final class ChangeSearch {
                 .reduce((first, second) -> second)
                 .orElse(failures.get(0))
                 .cause();
-    }
-
-    /// Removals and IPv4 addresses are rarely the cause of a failure.
-    private static boolean isOrdinary(@Nullable Instance instance) {
-        return instance == null || instance.line().isAlwaysValid();
     }
 
     /// The limits must not exclude the same instances in each search.

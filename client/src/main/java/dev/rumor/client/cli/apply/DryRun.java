@@ -73,7 +73,7 @@ record DryRun(
         if (directory.isEmpty()) {
             return Map.of();
         } else if (layers.job().identity().isPresent()) {
-            JobData saved = new SavedData(directory.get().resolve(FilePaths.RESERVED), layers.fingerprint()).data();
+            JobData saved = new SavedData(directory.get().resolve(FilePaths.RESERVED), layers).data();
             log.accept("the files can contain secrets, so this is a comparison with the last applied keys");
             return saved == null ? Map.of() : renderer.render(saved).files();
         }

@@ -76,7 +76,7 @@ final class JobRun implements AutoCloseable {
     /// Returns whether the program runs with the current keys.
     boolean applyOnce() throws InterruptedException {
         Layers layers = new Layers(job, host(node));
-        JobUpdater updater = new JobUpdater(layers, files, node.environment(), log);
+        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
         JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
         JobUpdater.Outcome outcome = updater.update(state.keys(), state.instances(), false);
         if (!outcome.problem().isEmpty()) {
@@ -90,7 +90,7 @@ final class JobRun implements AutoCloseable {
     /// @param started runs when the job has all its connections
     void follow(Runnable started) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
-        JobUpdater updater = new JobUpdater(layers, files, node.environment(), log);
+        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
         try (WatchReporter reporter = new WatchReporter(job.name(), status::problem);
                 KeyWatch watch = reporter.openJob(
                         job.name(),
@@ -110,12 +110,16 @@ final class JobRun implements AutoCloseable {
         }
     }
 
+    private boolean awaitTurn(long nanos) {
+        return sources.map(each -> each.awaitTurn(nanos)).orElse(true);
+    }
+
     private void applyChanges(LocalHost host, JobUpdater updater, JobSources opened, CommandGate gate)
             throws InterruptedException {
         OptionalLong retryNanos = OptionalLong.empty();
         Duration pause = FIRST_RETRY;
         String lastProblem = "";
-        String lastKeys = "";
+
         while (true) {
             JobSources.State state = opened.next(updater.pauseEndNanos(), retryNanos);
             if (!state.host().equals(Optional.of(host))) {
@@ -130,7 +134,7 @@ final class JobRun implements AutoCloseable {
             if (!problem.equals(lastProblem)) {
                 log.accept(problem.isEmpty() ? "the files are current again" : problem);
             }
-            boolean isFirst = retryNanos.isEmpty() || !state.keys().id().equals(lastKeys);
+            boolean isFirst = retryNanos.isEmpty() || outcome.isNew();
             if (problem.isEmpty()) {
                 retryNanos = OptionalLong.empty();
             } else if (isFirst || state.isRetry()) {
@@ -138,7 +142,6 @@ final class JobRun implements AutoCloseable {
                 retryNanos = OptionalLong.of(System.nanoTime() + pause.toNanos());
             }
             lastProblem = problem;
-            lastKeys = state.keys().id();
         }
     }
 

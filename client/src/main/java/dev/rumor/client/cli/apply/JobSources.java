@@ -114,6 +114,19 @@ final class JobSources implements AutoCloseable {
         throw failure;
     }
 
+    /// Waits until this time. Returns false at once if a rollout has withdrawn its values.
+    synchronized boolean awaitTurn(long nanos) {
+        try {
+            while (!hasWithdrawal && nanos - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, nanos - System.nanoTime());
+            }
+            return !hasWithdrawal;
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private State take(KeyState newest, boolean isRetry) {
         SortedMap<String, Instance> all = new TreeMap<>();
         instances.values().forEach(all::putAll);

@@ -8,6 +8,7 @@ import dev.rumor.client.cli.watch.FileWrites;
 import dev.rumor.client.cli.watch.HostLookups;
 import dev.rumor.client.cli.watch.KeyState;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +29,9 @@ final class JobUpdater {
     /// No text quotes a secret.
     ///
     /// @param failure why the program does not run with the current keys
-    /// @param problem also names instances that are left out; empty if there is none
-    record Outcome(Optional<CommandGate.Failure> failure, String problem, KeyScope scope) {}
+    /// @param problem also names keys and instances that are left out; empty if there is none
+    /// @param isNew whether the keys, or one of these instances, were tried for the first time
+    record Outcome(Optional<CommandGate.Failure> failure, String problem, KeyScope scope, boolean isNew) {}
 
     private final Layers layers;
     private final FileSet files;
@@ -45,17 +48,19 @@ final class JobUpdater {
 
     private Optional<StepFailure> refusal = Optional.empty();
     private boolean hasProblem;
+    private Set<String> lastOmitted = Set.of();
 
-    JobUpdater(Layers layers, FileSet files, Map<String, String> connection, Consumer<String> log) {
+    JobUpdater(
+            Layers layers, FileSet files, Map<String, String> connection, LongPredicate pause, Consumer<String> log) {
         this.layers = layers;
         this.files = files;
         renderer = new Renderer(layers.job(), false);
-        pipeline = new Pipeline(layers.job(), renderer, files, connection, log);
+        pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, log);
         search = new ChangeSearch(pipeline, HostLookups::unresolved);
-        saved = new SavedData(files.privateDirectory(), layers.fingerprint());
+        saved = new SavedData(files.privateDirectory(), layers);
         search.working = saved.data();
         rolloutFile = files.privateDirectory().resolve("rollout");
-        rollout = BeforeRollout.load(rolloutFile, layers.fingerprint());
+        rollout = BeforeRollout.load(rolloutFile, layers);
     }
 
     String savedCursor() {
@@ -83,7 +88,9 @@ final class JobUpdater {
         ChangeSearch.Result result = search.update(wanted.map(Layers.Merged::keys), instances);
         Optional<StepFailure> failure = refusal.or(result::failure).or(() -> unsignedRollout(state));
         try {
-            if (isNew
+            if (result.repair().isPresent()) {
+                force(result.repair().get());
+            } else if (isNew
                     && !result.works()
                     && failure.filter(each -> each.wasReloaded).isPresent()) {
                 keepRevert(state);
@@ -95,13 +102,16 @@ final class JobUpdater {
         Optional<CommandGate.Failure> published = failure.map(this::publish);
         String problem = published.map(CommandGate.Failure::reason).orElseGet(() -> describe(result.omitted()));
         hasProblem = !problem.isEmpty();
-        return new Outcome(published, problem, scope());
+        boolean omitsMore =
+                !isRetry && !lastOmitted.containsAll(result.omitted().keySet());
+        lastOmitted = result.omitted().keySet();
+        return new Outcome(published, problem, scope(), isNew || omitsMore);
     }
 
     private void chooseKeys(KeyState state) {
         search.retryKeys();
         try {
-            followRollouts(state);
+            endRollout(state);
             JobData working = search.working;
             if (!state.hadKeys() && working != null && !working.keys().values().isEmpty()) {
                 throw RumorException.failed(
@@ -111,6 +121,7 @@ final class JobUpdater {
             if (working == null) {
                 renderer.requireFiles(merged.keys());
             }
+            noteRollout(state, merged);
             wanted = Optional.of(merged);
             refusal = Optional.empty();
         } catch (IOException | StepFailure | RumorException e) {
@@ -119,14 +130,11 @@ final class JobUpdater {
         }
     }
 
-    /// Saves the way back before any staged value reaches a file.
-    private void followRollouts(KeyState state) throws IOException, StepFailure {
+    private void endRollout(KeyState state) throws IOException, StepFailure {
         if (rollout.isPresent()) {
             boolean isWithdrawn = rollout.get().isWithdrawn(state.writes());
             if (isWithdrawn) {
-                search.working = rollout.get().data().orElse(null);
-                files.restoreOriginals();
-                pipeline.force(rollout.get().files());
+                returnTo(rollout.get());
                 saved.save(search.working, state.cursor());
             }
             if (isWithdrawn || !rollout.get().isStaged(state.writes())) {
@@ -137,8 +145,41 @@ final class JobUpdater {
         if (rollout.isEmpty()) {
             files.forgetOriginals();
         }
+    }
+
+    private void returnTo(BeforeRollout before) throws IOException, StepFailure {
+        JobData staged = search.working;
+        search.working = before.data().orElse(null);
+        files.restoreOriginals();
+        try {
+            if (staged != null && before.data().isPresent()) {
+                force(new JobData(before.data().get().keys(), staged.instances()));
+                return;
+            }
+        } catch (StepFailure e) {
+            // The earlier template refuses a newer instance, but the earlier files have worked.
+        }
+        pipeline.force(before.files());
+    }
+
+    private void force(JobData data) throws StepFailure {
+        pipeline.force(renderer.render(data).files());
+        search.working = data;
+    }
+
+    /// Saves the current files before any staged value reaches them. An ignored key must not cause a return to
+    /// them.
+    private void noteRollout(KeyState state, Layers.Merged merged) throws IOException {
+        Map<String, List<String>> noted = rollout.map(BeforeRollout::staged).orElse(Map.of());
+        Map<String, ByteBuffer> current =
+                search.working == null ? Map.of() : search.working.keys().values();
         Map<String, List<String>> staged = BeforeRollout.stagedIn(state.writes());
-        if (!staged.equals(rollout.map(BeforeRollout::staged).orElse(Map.of()))) {
+        staged.keySet()
+                .removeIf(key -> !noted.containsKey(key)
+                        && (merged.overridden().contains(key)
+                                || merged.unlisted().contains(key)
+                                || !layers.differs(key, current, merged.keys().values())));
+        if (!staged.equals(noted)) {
             BeforeRollout next = rollout.map(open -> new BeforeRollout(staged, open.files(), open.data()))
                     .orElseGet(() -> new BeforeRollout(staged, files.lastGood(), Optional.ofNullable(search.working)));
             next.save(rolloutFile, layers.fingerprint());
@@ -152,9 +193,7 @@ final class JobUpdater {
         if (working != null
                 && wanted.isPresent()
                 && layers.isRevert(working.keys(), wanted.get().keys(), state)) {
-            JobData reverted = new JobData(wanted.get().keys(), working.instances());
-            pipeline.force(renderer.render(reverted).files());
-            search.working = reverted;
+            force(new JobData(wanted.get().keys(), working.instances()));
         }
     }
 
@@ -193,6 +232,9 @@ final class JobUpdater {
                 .findFirst()
                 .map(first -> "left out the change of the instance " + first.getKey() + more + ": "
                         + publish(first.getValue()).reason())
+                .or(() -> withheld().stream()
+                        .findFirst()
+                        .map(key -> "ignores '" + key + "', which no manifest lists; sign or delete it"))
                 .orElse("");
     }
 

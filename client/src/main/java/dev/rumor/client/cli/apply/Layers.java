@@ -46,9 +46,22 @@ record Layers(Job job, LocalHost host, List<String> prefixes) {
 
     /// Saved keys are valid only for the settings that have selected and verified them.
     String fingerprint() {
-        return KeyState.hash(List.of(prefixes, job.patterns(), job.sources().signers())
-                .toString()
-                .getBytes(StandardCharsets.UTF_8));
+        String selection =
+                KeyState.hash(List.of(prefixes, job.patterns()).toString().getBytes(StandardCharsets.UTF_8));
+        return selection + " " + String.join(" ", job.sources().signers());
+    }
+
+    /// Whether saved keys with this fingerprint are still valid. They remain so when a signer is added.
+    boolean accepts(String saved) {
+        return List.of(fingerprint().split(" ", -1)).containsAll(List.of(saved.split(" ", -1)));
+    }
+
+    /// Whether the key has a name whose value differs.
+    boolean differs(String key, Map<String, ByteBuffer> before, Map<String, ByteBuffer> after) {
+        return prefixes.stream()
+                .filter(key::startsWith)
+                .map(prefix -> key.substring(prefix.length()))
+                .anyMatch(name -> !Objects.equals(before.get(name), after.get(name)));
     }
 
     /// @throws RumorException if the keys are incomplete or not signed

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /// One attempt of a job: render, install, check, reload and confirm. After a failure, the directory has the previous
@@ -27,10 +28,19 @@ final class Pipeline implements ChangeSearch.Steps {
     private final FileSet files;
     private final Map<String, String> environment;
     private final Consumer<String> log;
+    private final LongPredicate pause;
     private long pauseEndNanos = System.nanoTime();
 
     /// @param connection see [ChangeCommand#connection]
-    Pipeline(Job job, Renderer renderer, FileSet files, Map<String, String> connection, Consumer<String> log) {
+    /// @param pause see [JobSources#awaitTurn]
+    Pipeline(
+            Job job,
+            Renderer renderer,
+            FileSet files,
+            Map<String, String> connection,
+            LongPredicate pause,
+            Consumer<String> log) {
+        this.pause = pause;
         this.job = job;
         this.renderer = renderer;
         this.files = files;
@@ -76,6 +86,22 @@ final class Pipeline implements ChangeSearch.Steps {
     }
 
     @Override
+    public void check(JobData data) throws StepFailure {
+        try {
+            files.install(renderer.render(data).files());
+            run("check", job.commands().check());
+            files.restore(false);
+        } catch (StepFailure | IOException | RumorException e) {
+            throw undo(e);
+        }
+    }
+
+    @Override
+    public boolean awaitTurn() {
+        return pause.test(pauseEndNanos);
+    }
+
+    @Override
     public void reloadPrevious() throws StepFailure {
         if (!files.unconfirmed().isEmpty()) {
             apply(files.lastGood(), "", false);
@@ -116,7 +142,7 @@ final class Pipeline implements ChangeSearch.Steps {
     private void confirm() throws StepFailure {
         Duration limit = job.commands().confirmTimeout();
         long start = System.nanoTime();
-        for (long pause = FIRST_CONFIRM_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_CONFIRM_PAUSE_MILLIS)) {
+        for (long millis = FIRST_CONFIRM_PAUSE_MILLIS; ; millis = Math.min(2 * millis, MAX_CONFIRM_PAUSE_MILLIS)) {
             try {
                 run("confirm", job.commands().confirm());
                 return;
@@ -129,7 +155,7 @@ final class Pipeline implements ChangeSearch.Steps {
                             true);
                 }
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
         }
     }
 

@@ -17,13 +17,12 @@ final class SavedData {
     private @Nullable JobData saved;
     private String cursor = "";
 
-    /// @param fingerprint see [Layers#fingerprint]
-    SavedData(Path directory, String fingerprint) {
+    SavedData(Path directory, Layers layers) {
         this.keysFile = directory.resolve("keys");
         this.instancesFile = directory.resolve("instances");
-        this.fingerprint = fingerprint;
+        this.fingerprint = layers.fingerprint();
         StateFormat.Decoder.open(keysFile)
-                .filter(in -> in.text().equals(fingerprint))
+                .filter(in -> layers.accepts(in.text()))
                 .ifPresent(in -> {
                     cursor = in.text();
                     saved = new JobData(

@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,7 @@ public final class FileSet implements AutoCloseable {
         wanted = contents;
         SortedMap<String, byte[]> values = new TreeMap<>();
         contents.forEach((path, content) -> values.put(journal.prefix + path, content));
-        boolean differs = files.prepare(new KeyState("", values, true, "", "", 0));
+        boolean differs = prepare(new KeyState("", values, true, "", "", 0));
         requireAll();
         for (String path : contents.keySet()) {
             if (!journal.good.containsKey(path) && tree.read(path) != null) {
@@ -119,6 +120,23 @@ public final class FileSet implements AutoCloseable {
             linkPrevious();
             files.write().forEach(key -> changed.add(key.substring(journal.prefix.length())));
             requireAll();
+        }
+    }
+
+    /// On a full disk, the commands must still be able to return the program to the restored files.
+    private boolean prepare(KeyState state) throws IOException {
+        try {
+            return files.prepare(state);
+        } catch (IOException e) {
+            for (String path : journalPaths()) {
+                if (!Arrays.equals(tree.read(path), wanted.get(path))) {
+                    throw e;
+                }
+            }
+            if (!wanted.keySet().equals(journal.good.keySet())) {
+                throw e;
+            }
+            return false;
         }
     }
 
@@ -152,9 +170,13 @@ public final class FileSet implements AutoCloseable {
     private void moveBack() {
         for (String path : journalPaths()) {
             try {
+                byte[] content = tree.read(path);
                 if (Files.exists(previous.of(path))) {
-                    tree.read(path);
                     Files.move(previous.of(path), tree.file(path), StandardCopyOption.ATOMIC_MOVE);
+                } else if (content != null
+                        && Optional.empty().equals(journal.replaced.get(path))
+                        && KeyState.hash(content).equals(journal.planned.get(path))) {
+                    Files.delete(tree.file(path));
                 }
             } catch (IOException blocked) {
                 // KeyFiles restores the file from the journal, or reports the problem.
