@@ -132,7 +132,7 @@ public final class IdleDaemon {
     }
 
     /// The part of the process that is in memory, with the files that it maps; NaN if the system is not Linux.
-    static double residentBytes(long process) throws IOException {
+    public static double residentBytes(long process) throws IOException {
         Path status = Path.of("/proc", String.valueOf(process), "status");
         if (!Files.exists(status)) {
             return Double.NaN;

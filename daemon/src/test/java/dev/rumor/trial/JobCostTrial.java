@@ -1,5 +1,6 @@
 package dev.rumor.trial;
 
+import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Address;
@@ -158,7 +159,6 @@ final class JobCostTrial implements Callable<Integer> {
     }
 
     private static double residentMebibytes(Process process) throws IOException {
-        String status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
-        return Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1")) / 1024.0;
+        return IdleDaemon.residentBytes(process.pid()) / (1 << 20);
     }
 }
