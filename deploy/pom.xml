@@ -292,11 +292,10 @@
                 <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
                 </zip>
-                <!-- Rumor never installs the JCA provider of Bouncy Castle, and only that provider uses these packages. -->
+                <!-- Rumor uses Bouncy Castle only for Ed25519 and to encode certificates, never as a JCA provider. -->
                 <zip destfile="${portable}/lib/bcprov-jdk18on-${bouncycastle.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/bcprov-jdk18on-${bouncycastle.version}.jar"
-                              excludes="**/pqc/jcajce/provider/** **/jcajce/provider/symmetric/**
-                                        **/jcajce/provider/digest/** **/jcajce/provider/keystore/**"/>
+                              excludes="**/jcajce/provider/** **/jce/provider/** **/pqc/** **/crypto/engines/**"/>
                 </zip>
                 <!-- The dashboard serves only two modules, and the image has a size limit. -->
                 <zip destfile="${portable}/lib/preact-${preact.version}.jar" filesonly="true">
