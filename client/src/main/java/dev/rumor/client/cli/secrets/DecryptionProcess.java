@@ -1,20 +1,20 @@
 package dev.rumor.client.cli.secrets;
 
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import java.io.OutputStream;
-import dev.rumor.client.text.Quantity;
-import dev.rumor.client.RumorClient;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeoutException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.text.Quantity;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /// Runs `sops` or `age`. Without `PATH` and `HOME`, they find no plugin, no `gpg` and no other identity.
 @NullMarked
@@ -33,7 +33,8 @@ final class DecryptionProcess {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             inBackground(() -> write(process, input));
-            FutureTask<byte[]> output = new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
+            FutureTask<byte[]> output =
+                    new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
             FutureTask<String> errors = new FutureTask<>(() -> readErrors(process));
             inBackground(output);
             inBackground(errors);
@@ -68,7 +69,8 @@ final class DecryptionProcess {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new IOException("cannot start the program " + command.get(0) + "; install it in a directory of PATH", e);
+            throw new IOException(
+                    "cannot start the program " + command.get(0) + "; install it in a directory of PATH", e);
         }
     }
 
@@ -98,7 +100,8 @@ final class DecryptionProcess {
         if (unwrapped.contains("malformed secret key")) {
             return "the identity file has a damaged key";
         }
-        return Stream.of("no identity matched", "Failed to get the data key", "passphrase").anyMatch(unwrapped::contains)
+        return Stream.of("no identity matched", "Failed to get the data key", "passphrase")
+                        .anyMatch(unwrapped::contains)
                 ? "it is not encrypted for this identity"
                 : "it is damaged, or was edited after its encryption";
     }

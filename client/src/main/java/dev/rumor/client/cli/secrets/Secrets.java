@@ -1,32 +1,34 @@
 package dev.rumor.client.cli.secrets;
 
-import java.util.stream.Collectors;
-import dev.rumor.client.security.CredentialFiles;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HexFormat;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import java.nio.file.Path;
-import dev.rumor.client.RumorException;
-import dev.rumor.client.protocol.Sha256;
-import dev.rumor.client.text.Utf8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.RumorException;
+import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.text.Utf8;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /// Recognises and decrypts the files of age and SOPS.
 @NullMarked
 public final class Secrets {
 
-    private static final Pattern AGE = Pattern.compile("age-encryption\\.org/v1(\n|$)");
+    private static final Pattern AGE = Pattern.compile("age-encryption\\.org/v1(\r?\n|$)");
     private static final Pattern ARMORED_AGE = Pattern.compile("(?m)\\s*+-----BEGIN AGE ENCRYPTED FILE-----\\h*$");
 
     /// The value of a setting such as `cache.max.age`.
-    private static final Pattern DURATION = Pattern.compile("-?\\d{1,19} ?[a-z]{0,7}\n?");
+    private static final Pattern DURATION = Pattern.compile("-?\\d{1,19} ?[a-z]{0,7}\\R?");
 
     private static final Pattern PRIVATE_KEY = Pattern.compile("AGE-SECRET-KEY-[A-Z0-9-]+");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -40,8 +42,14 @@ public final class Secrets {
 
     /// Also true for a damaged file, which must not be installed as plain text.
     public static boolean isEncrypted(String name, byte[] value) {
-        String text = text(value);
-        return isAge(text) || SopsFile.hasCiphertext(text) || (name.endsWith(".age") && !DURATION.matcher(text).matches());
+        if (value.length == 0) {
+            return name.matches(".*\\.(age|(sops|enc)(\\.\\w+)?)"); // a failed encryption leaves an empty file
+        }
+        // All markers are ASCII, so only a value with a byte order mark needs the slow decoding.
+        String text = value[0] == (byte) 0xEF || Utf8.hasUtf16Mark(value) ? text(value) : new String(value, ISO_8859_1);
+        return isAge(text)
+                || SopsFile.hasCiphertext(text)
+                || (name.endsWith(".age") && !DURATION.matcher(text).matches());
     }
 
     /// @throws RumorException with a message that quotes neither the value nor the identity
@@ -81,7 +89,8 @@ public final class Secrets {
 
     /// Undoes the changes of editors, git and PowerShell on Windows.
     private static String text(byte[] value) {
-        return Utf8.withoutMark(new String(value, Utf8.hasUtf16Mark(value) ? UTF_16 : UTF_8)).replace("\r\n", "\n");
+        return Utf8.withoutMark(new String(value, Utf8.hasUtf16Mark(value) ? UTF_16 : UTF_8))
+                .replace("\r\n", "\n");
     }
 
     private static boolean isAge(String text) {
@@ -89,7 +98,10 @@ public final class Secrets {
     }
 
     private static String armor(String text) {
-        return text.lines().map(String::strip).filter(line -> !line.isEmpty()).collect(Collectors.joining("\n", "", "\n"));
+        return text.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /// Other kinds of identities would start a plugin, or ask for a passphrase.
@@ -99,14 +111,21 @@ public final class Secrets {
                 .filter(PRIVATE_KEY.asMatchPredicate())
                 .collect(Collectors.joining("\n"));
         if (keys.isEmpty()) {
-            throw new IOException("the identity file " + identity + " has no line AGE-SECRET-KEY-...; create it with age-keygen");
+            throw new IOException(
+                    "the identity file " + identity + " has no line AGE-SECRET-KEY-...; create it with age-keygen");
         }
         return keys;
     }
 
     private byte[] runSops(SopsFile file, String keyFile) throws IOException {
         return DecryptionProcess.run(
-                List.of("sops", "--config=/dev/null", "--decrypt", "--input-type=" + file.format(), "--output-type=" + file.format(), "/dev/stdin"),
+                List.of(
+                        "sops",
+                        "--config=/dev/null",
+                        "--decrypt",
+                        "--input-type=" + file.format(),
+                        "--output-type=" + file.format(),
+                        "/dev/stdin"),
                 Map.of("SOPS_AGE_KEY", privateKeys(keyFile), "SOPS_DISABLE_VERSION_CHECK", "1"),
                 file.forAgeOnly().getBytes(UTF_8),
                 TIMEOUT);
@@ -114,14 +133,19 @@ public final class Secrets {
 
     private byte[] runAge(byte[] ciphertext, String keyFile) throws IOException {
         String keys = privateKeys(keyFile);
-        if (keyFile.lines().allMatch(line -> line.isEmpty() || line.startsWith("#") || PRIVATE_KEY.matcher(line).matches())) {
-            return DecryptionProcess.run(List.of("age", "-d", "-i", identity.toString()), Map.of(), ciphertext, TIMEOUT);
+        if (Stream.of(keyFile.split("\r?\n"))
+                .allMatch(line -> line.isEmpty()
+                        || line.startsWith("#")
+                        || PRIVATE_KEY.matcher(line).matches())) {
+            return DecryptionProcess.run(
+                    List.of("age", "-d", "-i", identity.toString()), Map.of(), ciphertext, TIMEOUT);
         }
         // age refuses an identity with a byte order mark or spaces. The cleaned keys need the only pipe.
         Path copy = Files.createTempFile("rumor", ".age");
         try {
             Files.write(copy, ciphertext);
-            return DecryptionProcess.run(List.of("age", "-d", "-i", "-", copy.toString()), Map.of(), keys.getBytes(UTF_8), TIMEOUT);
+            return DecryptionProcess.run(
+                    List.of("age", "-d", "-i", "-", copy.toString()), Map.of(), keys.getBytes(UTF_8), TIMEOUT);
         } finally {
             Files.deleteIfExists(copy);
         }

@@ -1,19 +1,19 @@
 package dev.rumor.client.cli.secrets;
 
-import java.io.IOException;
-import tools.jackson.core.JacksonException;
 import dev.rumor.client.text.JsonStreams;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.NullMarked;
-import tools.jackson.core.ObjectReadContext;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 
 /// A file of SOPS, separated from its metadata.
 ///
@@ -29,14 +29,19 @@ record SopsFile(String format, String body, String forAgeOnly) {
     private static final String MARKER = "ENC[AES256_GCM,data:";
 
     /// Matches a real value, or one that is cut off, but not the shortened examples of a manual.
-    private static final Pattern CIPHERTEXT = Pattern.compile(
-            Pattern.quote(MARKER) + "([\\w+/=\\\\]*+,iv:[\\w+/\\\\]{43}|[\\w+/=,:]++\\z)");
+    private static final Pattern CIPHERTEXT =
+            Pattern.compile(Pattern.quote(MARKER) + "([\\w+/=\\\\]*+,iv:[\\w+/\\\\]{43}|[\\w+/=,:]++\\z)");
 
     private static final Pattern VALUE = Pattern.compile(Pattern.quote(MARKER) + "[\\w+/=,:\\\\]*+]");
-    private static final Pattern YAML_METADATA = Pattern.compile("(?md)^[\"']?sops[\"']? *:.*+(?:\n(?:[ \t].*+)?+$)*+\n?");
+    private static final Pattern YAML_METADATA =
+            Pattern.compile("(?md)^[\"']?sops[\"']? *:.*+(?:\n(?:[ \t].*+)?+$)*+\n?");
     private static final Pattern YAML_START = Pattern.compile("(?d)\\A((?:\\h*+(?:#.*+)?\n)*+)---\\h*\n");
     private static final Pattern INI_METADATA = Pattern.compile("(?md)^\\h*+\\[sops].*+(?:\n(?!\\h*\\[).*+)*+\n?");
     private static final Pattern DOTENV_METADATA = Pattern.compile("(?md)^sops_(.*+)\n?");
+
+    /// Releases of sops write an age key on several lines, or on one with `\n`. All of them read the first form.
+    private static final Pattern INI_ENTRY = Pattern.compile("(?d)(\\w++ *= *)\"*(-----BEGIN AGE ENCRYPTED FILE-----"
+            + "[A-Za-z0-9+/=\\s\\\\]++-----END AGE ENCRYPTED FILE-----).*|.+");
 
     static boolean hasCiphertext(String text) {
         int first = text.indexOf(MARKER);
@@ -63,7 +68,9 @@ record SopsFile(String format, String body, String forAgeOnly) {
     }
 
     String masked(UnaryOperator<String> word) {
-        return format.equals("binary") ? word.apply(body) : VALUE.matcher(body).replaceAll(value -> word.apply(value.group()));
+        return format.equals("binary")
+                ? word.apply(body)
+                : VALUE.matcher(body).replaceAll(value -> word.apply(value.group()));
     }
 
     /// sops takes the metadata of the first document, and refuses a second `sops` in it. The first line therefore
@@ -77,11 +84,18 @@ record SopsFile(String format, String body, String forAgeOnly) {
         if (body.contains("[sops]")) {
             throw SopsMetadata.damaged();
         }
-        return new SopsFile("ini", body.stripTrailing() + "\n", body + "\n[sops]\n" + SopsMetadata.filterLines(metadata.lines(), ""));
+        Stream<String> entries = INI_ENTRY
+                .matcher(metadata)
+                .results()
+                .map(entry -> entry.group(2) == null
+                        ? entry.group()
+                        : entry.group(1) + "\"\"\"" + entry.group(2).replace("\\n", "\n") + "\"\"\"");
+        return new SopsFile(
+                "ini", body.stripTrailing() + "\n", body + "\n[sops]\n" + SopsMetadata.filterLines(entries, ""));
     }
 
     private static SopsFile dotenv(String text) throws IOException {
-        String body = DOTENV_METADATA.matcher(text).replaceAll("");
+        String body = DOTENV_METADATA.matcher(text).replaceAll("").replaceAll("(?md)^\\h++$", "");
         Stream<String> metadata = DOTENV_METADATA.matcher(text).results().map(line -> line.group(1));
         return new SopsFile("dotenv", body, SopsMetadata.filterLines(metadata, "sops_") + body);
     }
@@ -105,14 +119,17 @@ record SopsFile(String format, String body, String forAgeOnly) {
     /// The text of each field, including its name.
     private static Map<String, String> jsonFields(String text) throws IOException {
         Map<String, String> fields = new LinkedHashMap<>();
-        try (JsonParser json = JsonStreams.builder().build().createParser(ObjectReadContext.empty(), text.toCharArray())) {
+        try (JsonParser json =
+                JsonStreams.builder().build().createParser(ObjectReadContext.empty(), text.toCharArray())) {
             json.nextToken();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 int start = (int) json.currentTokenLocation().getCharOffset();
                 json.nextToken();
                 json.skipChildren().finishToken();
-                if (fields.put(name, text.substring(start, (int) json.currentLocation().getCharOffset())) != null) {
+                if (fields.put(name, text.substring(start, (int)
+                                json.currentLocation().getCharOffset()))
+                        != null) {
                     throw SopsMetadata.damaged();
                 }
             }

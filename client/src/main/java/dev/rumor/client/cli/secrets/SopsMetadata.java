@@ -1,20 +1,20 @@
 package dev.rumor.client.cli.secrets;
 
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.io.IOException;
-import tools.jackson.core.JsonGenerator;
 import dev.rumor.client.text.JsonStreams;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.HashMap;
 import java.util.List;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.ObjectWriteContext;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 
 /// Reduces the metadata of a SOPS file to its settings and age recipients. It lists the permitted names, because new
 /// releases of SOPS add key services.
@@ -38,7 +38,9 @@ final class SopsMetadata {
         Pattern group = Pattern.compile("(?<=^key_groups__list_)\\d+");
         String filtered = lines.map(String::strip)
                 .filter(line -> LINE.matcher(line).lookingAt())
-                .map(line -> group.matcher(line).replaceFirst(old -> groups.computeIfAbsent(old.group(), unused -> groups.size()).toString()))
+                .map(line -> group.matcher(line)
+                        .replaceFirst(old -> groups.computeIfAbsent(old.group(), unused -> groups.size())
+                                .toString()))
                 .collect(Collectors.joining("\n" + prefix, prefix, "\n"));
         return requireRecipient(filtered);
     }
@@ -46,11 +48,13 @@ final class SopsMetadata {
     /// @param yaml a mapping with the name `sops`
     /// @return its value as one line of JSON
     static String filterTree(String yaml) throws IOException {
-        LoadSettings settings = LoadSettings.builder().setMaxAliasesForCollections(0).build();
+        LoadSettings settings =
+                LoadSettings.builder().setMaxAliasesForCollections(0).build();
         try {
             if (new Load(settings).loadFromString(yaml) instanceof Map<?, ?> root) {
                 StringWriter text = new StringWriter();
-                try (JsonGenerator json = JsonStreams.builder().build().createGenerator(ObjectWriteContext.empty(), text)) {
+                try (JsonGenerator json =
+                        JsonStreams.builder().build().createGenerator(ObjectWriteContext.empty(), text)) {
                     write(root.get("sops"), json);
                 }
                 return requireRecipient(text.toString());
