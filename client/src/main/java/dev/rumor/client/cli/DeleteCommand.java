@@ -17,6 +17,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.JsonFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,7 @@ public final class DeleteCommand implements Callable<Integer> {
                 expected == null ? KeyChange.delete(key) : KeyChange.delete(key).ifMatch(expected);
         boolean exists = client.get(key).isPresent();
         int code = report(client.write(List.of(change), message.text(), wait), wait);
+        UnsignedWrites.warn(client, exists ? List.of(change) : List.of(), stdio);
         return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
     }
 
@@ -126,6 +128,7 @@ public final class DeleteCommand implements Callable<Integer> {
             stdio.printError("no key begins with " + prefix);
             return ExitCode.NOT_FOUND.number();
         }
+        UnsignedWrites.warnOfInput(client, keys, stdio);
         if (dryRun) {
             stdio.printError("would delete " + InputKey.count(keys.size()));
             return ExitCode.DONE.number();

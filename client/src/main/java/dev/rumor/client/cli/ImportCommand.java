@@ -13,8 +13,12 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.signing.InputSigner;
+import dev.rumor.client.cli.signing.SignOption;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -40,6 +44,7 @@ public final class ImportCommand implements Callable<Integer> {
     private boolean force;
     private boolean json;
     private final ImportSource source = new ImportSource();
+    private final SignOption sign = new SignOption();
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
@@ -59,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
                         on -> force = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
-        spec = node.addTo(message.addTo(command));
+        spec = node.addTo(message.addTo(sign.addTo(command)));
         return spec;
     }
 
@@ -67,16 +72,19 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         source.checkPruning(prune, force, spec);
         try {
-            importAll(source.read(stdio, hide));
+            importAll(sign.signer(source, node, spec), source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
         return ExitCode.DONE.number();
     }
 
-    private void importAll(List<InputKey> input) {
+    private void importAll(Optional<InputSigner> signer, List<InputKey> read) {
         try (RumorClient client = node.connect()) {
             Status status = client.status();
+            InputSigner.Options options = new InputSigner.Options(prune, dryRun, false);
+            List<InputKey> input =
+                    signer.map(each -> each.sign(read, client, options)).orElse(read);
             List<InputKey> own = withoutValuesOfOthers(input, status.name());
             own.forEach(each -> each.check(status.limits().maxPayload()));
             if (prune && own.isEmpty()) {
@@ -84,6 +92,9 @@ public final class ImportCommand implements Callable<Integer> {
                         + "'rumor delete --prefix " + source.prefix() + "'");
             }
             ImportPlan plan = new ImportPlan(own, source.skipped(), dryRun);
+            if (signer.isPresent()) {
+                plan.supersede(client.rollouts());
+            }
             if (!own.isEmpty()) {
                 String prefix = prune ? source.prefix() : plan.commonPrefix();
                 new ImportComparison(prefix, prune || dryRun, prune, force).compare(plan, client, stdio);
@@ -101,6 +112,9 @@ public final class ImportCommand implements Callable<Integer> {
                         .write(plan.changes(), message.text(), Wait.local());
             }
             report(plan, input.size() - own.size());
+            if (signer.isEmpty()) {
+                UnsignedWrites.warnOfInput(client, plan.changes(), stdio);
+            }
         }
     }
 

@@ -3,17 +3,21 @@ package dev.rumor.client.cli;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.cli.formats.SkippedKeys;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,6 +31,7 @@ final class ImportPlan {
     /// Only [#print] needs the previous values.
     private final Map<String, KeyValue> previous = new HashMap<>();
 
+    private final Set<String> staged = new HashSet<>();
     private final SkippedKeys skipped;
     private final boolean isPrinted;
     private int unchanged;
@@ -49,15 +54,28 @@ final class ImportPlan {
         return InputKey.commonPrefix(writes.keySet());
     }
 
+    /// Writes the keys of open rollouts even if they are unchanged. Otherwise, a rollout could complete during or after
+    /// the import, and replace a part of a signed set. Call this before [#compare].
+    void supersede(List<RolloutStatus> rollouts) {
+        rollouts.stream()
+                .filter(each -> !each.state().hasEnded())
+                .flatMap(each -> each.changes().stream())
+                .forEach(change -> staged.add(change.key()));
+    }
+
     /// Call this once for each value of the node.
     ///
     /// @param isOutdated whether other nodes may have a newer value, which the import must replace
     void compare(AttributedValue stored, boolean prunes, boolean isOutdated) {
         KeyValue current = stored.value();
         InputKey wanted = writes.get(current.key());
+        boolean isManifest = ManifestKey.matches(current.key());
+        if (isManifest && wanted == null) {
+            return;
+        }
         // A value with a lifetime belongs to a running program, for example the address of a service.
         boolean isPermanent = current.expires().isEmpty() && !current.whileUp();
-        existing += isPermanent ? 1 : 0;
+        existing += isPermanent && !isManifest ? 1 : 0;
         if (wanted == null) {
             if (!prunes || !isPermanent || skipped.contains(current.key())) {
                 kept++;
@@ -66,10 +84,11 @@ final class ImportPlan {
             pruned.add(InputKey.delete(current.key()));
         } else if (isPermanent
                 && !isOutdated
+                && !staged.contains(current.key())
                 && wanted.attributes().flags() == stored.attributes().flags()
                 && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
             writes.remove(current.key());
-            unchanged++;
+            unchanged += isManifest ? 0 : 1;
             return;
         } else if (isPermanent && wanted.valueBytes() == 0 && current.value().length > 0) {
             emptied++;
@@ -106,14 +125,19 @@ final class ImportPlan {
     /// The arguments are the verbs for both kinds of changes.
     String summary(String written, String deleted) {
         return written + " "
-                + InputKey.count(writes.size())
+                + InputKey.count(writtenKeys())
+                + (writtenKeys() == writes.size() ? "" : " and the manifest")
                 + (pruned.isEmpty() ? "" : ", " + deleted + " " + InputKey.count(pruned.size()))
                 + (unchanged == 0 ? "" : ", " + Quantity.number(unchanged) + " unchanged");
     }
 
+    private long writtenKeys() {
+        return writes.keySet().stream().filter(key -> !ManifestKey.matches(key)).count();
+    }
+
     JsonObject counts(String written) {
         return new JsonObject()
-                .put(written, writes.size())
+                .put(written, writtenKeys())
                 .put("pruned", pruned.size())
                 .put("unchanged", unchanged);
     }

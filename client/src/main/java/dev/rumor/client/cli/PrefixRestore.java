@@ -15,6 +15,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.cli.formats.SkippedKeys;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
@@ -100,6 +101,7 @@ final class PrefixRestore {
             plan.checkPruning();
         }
         explainRest(plan);
+        UnsignedWrites.warnOfInput(client, plan.changes(), stdio);
         if (options.dryRun()) {
             stdio.printError(plan.summary("would restore", "would prune"));
             return ExitCode.DONE;

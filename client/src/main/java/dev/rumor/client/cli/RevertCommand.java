@@ -23,6 +23,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RevertTarget;
@@ -135,6 +136,8 @@ final class RevertCommand implements Callable<Integer> {
             if (code == ExitCode.DONE.number()) {
                 summarise("reverted ", result, revert);
             }
+            UnsignedWrites.warnOfKeys(
+                    client, plan.steps().stream().map(RevertPlan.Step::key).toList(), stdio);
             return code;
         }
     }

@@ -14,6 +14,7 @@ import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.cli.formats.ValueArgument;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
@@ -125,6 +126,12 @@ public final class SetCommand implements Callable<Integer> {
                     : InputKey.write(client::write, lines, message.text(), wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
+            UnsignedWrites.warn(
+                    client,
+                    batch == null
+                            ? single
+                            : lines.stream().map(InputKey::change).toList(),
+                    stdio);
             return MissingReceipts.report(result, wait, stdio);
         }
     }

@@ -9,6 +9,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.TerminalText;
@@ -51,6 +52,7 @@ final class TokenCommand implements Callable<Integer> {
     private String rights;
     private Path accessFile;
     private Path renewed;
+    private Path shown;
     private String secretFile;
     private String authorities;
     private String cluster;
@@ -89,18 +91,32 @@ final class TokenCommand implements Callable<Integer> {
                                         + "remains the same."),
                         UserText::path,
                         value -> renewed = value)
+                .option(
+                        named(
+                                "--public-key",
+                                "FILE",
+                                "Print only the public key of this token, for the signers of a job."),
+                        UserText::path,
+                        value -> shown = value)
                 .spec();
         return spec;
     }
 
     @Override
     public Integer call() {
-        if (renewed == null ? name == null : name != null || rights != null || accessFile != null) {
+        if (shown != null && (name != null || renewed != null || rights != null || accessFile != null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--public-key excludes --as, --renew, --allow and --access-file");
+        }
+        if (renewed == null ? name == null && shown == null : name != null || rights != null || accessFile != null) {
             throw new ParameterException(
                     spec.commandLine(), "use either --as NAME, or --renew FILE without --allow and --access-file");
         }
         try {
-            if (renewed == null) {
+            if (shown != null) {
+                stdio.out().println(Encoding.text(Token.read(shown).key().publicKey()));
+                stdio.out().flush();
+            } else if (renewed == null) {
                 create();
             } else {
                 renew();

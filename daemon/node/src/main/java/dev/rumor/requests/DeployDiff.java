@@ -8,6 +8,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StateMap;
@@ -82,7 +83,7 @@ final class DeployDiff {
         Iterable<KeyEntry> permanent =
                 map.stream(prune.prefix()).filter(each -> each.lifetime().isPermanent())::iterator;
         for (KeyEntry each : permanent) {
-            existing++;
+            existing += ManifestKey.matches(each.key()) ? 0 : 1;
             if (!wanted.contains(each.key()) && isPrunable(each.key())) {
                 add(KeyChange.delete(each.key()), Optional.of(KeyMapper.value(each)));
             }
@@ -96,9 +97,11 @@ final class DeployDiff {
     }
 
     private boolean isPrunable(String key) {
-        return plan.prune()
-                .filter(prune -> key.startsWith(prune.prefix()) && !prune.kept().contains(key))
-                .isPresent();
+        return !ManifestKey.matches(key)
+                && plan.prune()
+                        .filter(prune ->
+                                key.startsWith(prune.prefix()) && !prune.kept().contains(key))
+                        .isPresent();
     }
 
     /// Whether the plan determines the value or the absence of this key.

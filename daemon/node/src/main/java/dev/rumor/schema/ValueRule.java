@@ -8,6 +8,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.text.KeyPattern;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Utf8;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -67,8 +68,9 @@ public final class ValueRule {
         return pattern.prefix();
     }
 
+    /// A manifest has its own format, so a rule for its whole prefix would prevent signing.
     boolean matches(String key) {
-        return pattern.matches(key);
+        return pattern.matches(key) && !ManifestKey.matches(key);
     }
 
     /// @throws NodeException if a client may not set this rule

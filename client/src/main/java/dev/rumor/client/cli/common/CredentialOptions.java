@@ -4,10 +4,12 @@ import dev.rumor.client.Address;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -72,6 +74,10 @@ public final class CredentialOptions {
             return Credentials.token(UserText.path(value(TOKEN)));
         }
         return Credentials.local(() -> LocalTokens.find(environment));
+    }
+
+    Optional<Path> tokenFile() {
+        return Optional.of(value(TOKEN)).filter(text -> !text.isEmpty()).map(UserText::path);
     }
 
     /// The nodes to use if the user names none. A secured node often listens on an address other than 127.0.0.1.

@@ -8,10 +8,12 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
 import java.net.ConnectException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -136,6 +138,11 @@ public final class NodeOptions {
         Map<String, String> all = new HashMap<>(credentials.environment());
         all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
         return all;
+    }
+
+    /// Empty unless the user has chosen a token.
+    public Optional<Path> tokenFile() {
+        return credentials.tokenFile();
     }
 
     public Duration timeout() {

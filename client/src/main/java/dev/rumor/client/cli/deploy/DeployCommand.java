@@ -15,11 +15,15 @@ import dev.rumor.client.cli.common.PatternOption;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.signing.InputSigner;
+import dev.rumor.client.cli.signing.SignOption;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -46,6 +50,7 @@ public final class DeployCommand extends RolloutCommand {
     };
 
     private final ImportSource source = new ImportSource();
+    private final SignOption sign = new SignOption();
     private final StageOptions stages = new StageOptions();
     private final OptionSpec approvals = CommandBuilder.repeatable(
             "--approve-after", "STAGE", "Wait for 'rumor rollout approve' after this stage. The first stage is 1.");
@@ -70,7 +75,7 @@ public final class DeployCommand extends RolloutCommand {
                         on -> dryRun = on)
                 .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
                 .flag("--force", "Prune even more than half of the keys.", on -> force = on);
-        return stages.addTo(command)
+        return stages.addTo(sign.addTo(command))
                 .option(uncheckedSyntax.spec())
                 .option(approvals)
                 .option(
@@ -86,13 +91,15 @@ public final class DeployCommand extends RolloutCommand {
     @Override
     void run() {
         source.checkPruning(prune, force, spec);
+        Optional<InputSigner> signer = sign.signer(source, node, spec);
         DeployReport deployed;
         try {
-            deployed = send(emptyPlan(), uncheckedSyntax.patterns(), source.read(stdio, hide));
+            deployed = send(emptyPlan(), uncheckedSyntax.patterns(), signer, source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
-        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json, hide.values()).print(deployed));
+        RolloutPrinter.print(
+                stdio, out -> new DeployPrinter(out, json, hide.values(), signer.isPresent()).print(deployed));
         deployed.result().rollout().ifPresent(report -> {
             if (!json) {
                 deployed.warnings().forEach(warning -> stdio.printError("warning: " + warning));
@@ -129,15 +136,24 @@ public final class DeployCommand extends RolloutCommand {
         return number;
     }
 
-    private DeployReport send(DeployPlan emptyPlan, List<String> unchecked, List<InputKey> input) {
+    private DeployReport send(
+            DeployPlan emptyPlan, List<String> unchecked, Optional<InputSigner> signer, List<InputKey> input) {
         if (input.isEmpty()) {
             // A failed checkout must neither pass as "no change" nor prune all keys.
             throw RumorException.failed("the input has no keys, so nothing was deployed: check the path");
         }
         try (RumorClient client = node.connect()) {
+            InputSigner.Options options = new InputSigner.Options(prune, dryRun, !allowsUntested);
+            List<InputKey> keys =
+                    signer.map(each -> each.sign(input, client, options)).orElse(input);
             DeployPlan plan = withKeys(
-                    withPruning(emptyPlan, client), input, client.status().limits());
-            return dryRun ? client.planDeployment(plan, unchecked) : start(() -> client.deploy(plan, unchecked));
+                    withPruning(emptyPlan, client), keys, client.status().limits());
+            DeployReport report =
+                    dryRun ? client.planDeployment(plan, unchecked) : start(() -> client.deploy(plan, unchecked));
+            if (signer.isEmpty()) {
+                UnsignedWrites.warn(client, report.result().changes(), stdio);
+            }
+            return report;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
@@ -9,6 +10,7 @@ import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Prints the plan of a deployment: the differences, the chosen hosts, and the keys that no host will test.
 @NullMarked
-record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
+record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSigned) {
 
     void print(DeployReport deployed) {
         DeployResult result = deployed.result();
@@ -26,7 +28,7 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {
-            line("no changes: " + InputKey.count(result.unchanged()) + " unchanged");
+            line("no changes: " + InputKey.count(unchanged(result)) + " unchanged");
         } else {
             printChanges(result);
             printHosts(result.rollout().get());
@@ -43,9 +45,21 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
                 .filter(change -> change.value() == null)
                 .count();
         line((result.isDryRun() ? "would deploy " : "deploying ")
-                + InputKey.count(result.changes().size())
+                + InputKey.count(result.changes().size() - manifests(result))
                 + (deleted == 0 ? "" : " (" + Quantity.number(deleted) + " to delete)")
-                + (result.unchanged() == 0 ? "" : ", " + Quantity.number(result.unchanged()) + " unchanged"));
+                + (manifests(result) == 0 ? "" : " and the manifest")
+                + (unchanged(result) == 0 ? "" : ", " + Quantity.number(unchanged(result)) + " unchanged"));
+    }
+
+    private static long manifests(DeployResult result) {
+        return result.changes().stream()
+                .map(KeyChange::key)
+                .filter(ManifestKey::matches)
+                .count();
+    }
+
+    private int unchanged(DeployResult result) {
+        return result.unchanged() - (isSigned && manifests(result) == 0 ? 1 : 0);
     }
 
     private void printHosts(RolloutReport report) {
@@ -63,7 +77,9 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden) {
     /// Lists each key, because a misspelled name of a file appears only here.
     private void printKeysWithoutUsers(RolloutReport report) {
         for (RolloutReport.Coverage each : List.of(RolloutReport.Coverage.UNUSED, RolloutReport.Coverage.UNKNOWN)) {
-            report.keys(each).forEach(key -> line("  " + RolloutText.coverage(each) + ": " + key));
+            report.keys(each).stream()
+                    .filter(key -> !ManifestKey.matches(key))
+                    .forEach(key -> line("  " + RolloutText.coverage(each) + ": " + key));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyLine;
 import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.cli.formats.ValueArgument;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -68,6 +69,7 @@ final class RolloutStartCommand extends RolloutCommand {
         RolloutReport report;
         try (RumorClient client = node.connect()) {
             report = start(() -> client.startRollout(plan, stages.services()));
+            UnsignedWrites.warn(client, plan.changes(), stdio);
         }
         if (!report.status().hasGates()) {
             stdio.printError("warning: no host of this rollout is known to have a gate, so a bad value may reach all"

@@ -4,7 +4,9 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,8 +102,11 @@ final class RolloutText {
 
     static String keys(RolloutStatus status, int limit) {
         int count = status.changes().size() + status.hiddenKeys();
-        List<String> shown =
-                status.changes().stream().limit(limit).map(KeyChange::key).toList();
+        List<String> shown = status.changes().stream()
+                .map(KeyChange::key)
+                .sorted(Comparator.comparing(ManifestKey::matches))
+                .limit(limit)
+                .toList();
         return shown.isEmpty() ? InputKey.count(count) : list(shown, count);
     }
 

@@ -32,7 +32,7 @@ public record InputKey(
     private static final int MAX_KEY_BYTES = 512;
     private static final int MAX_SHOWN_CHARACTERS = 200;
 
-    static InputKey set(String key, byte[] value, int line) {
+    public static InputKey set(String key, byte[] value, int line) {
         return new InputKey(KeyChange.set(key, value), KeyAttributes.NONE, line, null, 0);
     }
 

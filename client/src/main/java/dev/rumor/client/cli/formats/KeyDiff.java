@@ -5,6 +5,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Utf8;
@@ -27,6 +28,8 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
         if (json) {
             String action = change.value() == null ? "delete" : before == null ? "add" : "change";
             out.println(new JsonObject().put("key", key).put("action", action));
+        } else if (ManifestKey.matches(key)) {
+            line(change.value() == null ? "-" : before == null ? "+" : "~", key, "(the signed list of keys)");
         } else if (change.value() == null) {
             line("-", key, before == null ? "(absent)" : beginning(key, before.value()));
         } else if (before == null) {

@@ -1,20 +1,21 @@
 package dev.rumor.client.cli.signing;
 
-import java.util.Base64;
-import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.Handshake;
-import java.util.HexFormat;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.NullMarked;
-import java.util.Optional;
-import dev.rumor.client.protocol.Sha256;
-import dev.rumor.client.security.SigningKey;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import dev.rumor.client.text.Utf8;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.SigningKey;
+import dev.rumor.client.text.ManifestKey;
+import dev.rumor.client.text.Utf8;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /// The signed list of the keys below a prefix. Clusters store its text, so the format must not change. The text has no
 /// time, so that a repeated deployment changes nothing.
@@ -23,8 +24,6 @@ import java.util.regex.Pattern;
 /// @param hashes by full key
 @NullMarked
 record Manifest(String prefix, String signer, SortedMap<String, String> hashes) {
-
-    static final String NAME = ".rumor-manifest";
 
     private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{64})  ([^\n]*)");
     private static final Pattern SIGNATURE = Pattern.compile("signature ([\\w-]{43}) ([\\w-]{86})\n");
@@ -67,7 +66,7 @@ record Manifest(String prefix, String signer, SortedMap<String, String> hashes) 
     }
 
     static String prefixOf(String key) {
-        return key.substring(0, key.length() - NAME.length());
+        return key.substring(0, key.length() - ManifestKey.NAME.length());
     }
 
     private static String header(String prefix) {

@@ -1,18 +1,19 @@
 package dev.rumor.client.cli.signing;
 
-import java.util.ArrayList;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Encoding;
+import dev.rumor.client.text.ManifestKey;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.rumor.client.RumorException;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Selects the keys that a trusted client has signed.
 @NullMarked
@@ -35,14 +36,14 @@ public final class SignedSets {
     }
 
     public static boolean isManifest(String key) {
-        return key.endsWith("/" + Manifest.NAME);
+        return ManifestKey.matches(key);
     }
 
     /// The keys of all manifests that can cover a prefix or a key, the outermost first.
     public static List<String> manifestKeys(String source) {
         List<String> keys = new ArrayList<>();
         for (int slash = source.indexOf('/'); slash >= 0; slash = source.indexOf('/', slash + 1)) {
-            keys.add(source.substring(0, slash + 1) + Manifest.NAME);
+            keys.add(source.substring(0, slash + 1) + ManifestKey.NAME);
         }
         return keys;
     }
@@ -80,10 +81,14 @@ public final class SignedSets {
                     return manifest.get();
                 }
                 // An operator could copy an unknown signer from the message to the job, so the message omits it.
-                problems.add(key + (manifest.isEmpty() ? " has no valid signature" : " has a signer that the job does not list"));
+                problems.add(key
+                        + (manifest.isEmpty()
+                                ? " has no valid signature"
+                                : " has a signer that the job does not list"));
             }
         }
-        throw RumorException.failed(problems.isEmpty() ? source + " is not signed: deploy it with --sign" : problems.get(0));
+        throw RumorException.failed(
+                problems.isEmpty() ? source + " is not signed: deploy it with --sign" : problems.get(0));
     }
 
     private static byte[] matching(String key, String hash, byte @Nullable [] value) {

@@ -17,6 +17,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.net.Loops;
 import dev.rumor.net.Sockets;
 import dev.rumor.tcp.channel.ConnectionLimits;
@@ -340,11 +341,15 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void get(Request.Get request) {
         long id = request.id();
+        // Commands look for manifests above each key that they write, so this refusal is no event for the log.
+        boolean isRoutine = identity.isInspecting() && request.isStable() && ManifestKey.matches(request.key());
         // This protocol reports that an invalid key does not exist.
         Consumer<NodeException> fail = failure -> reply(
                 failure.code() == ErrorCode.INVALID && !session.isValidKey(request.key())
                         ? new Reply.Value(id, Optional.empty())
-                        : failed(id, failure));
+                        : isRoutine
+                                ? Reply.Failed.of(id, failure.code(), failure.getMessage(), 0)
+                                : failed(id, failure));
         if (request.needsHistory()) {
             await(
                     session.history(request.key(), request.after()),

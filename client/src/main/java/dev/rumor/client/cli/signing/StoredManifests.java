@@ -1,0 +1,43 @@
+package dev.rumor.client.cli.signing;
+
+import dev.rumor.client.AttributedValue;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Reads the stable manifests of a cluster. They protect writers against mistakes, so any valid signature counts.
+@NullMarked
+record StoredManifests(RumorClient client) {
+
+    Optional<KeyValue> value(String key) {
+        return client.getStable(key, "", Duration.ZERO).map(AttributedValue::value);
+    }
+
+    /// Also returns nothing if the client may not get the key.
+    Optional<Manifest> find(String key) {
+        try {
+            return value(key).flatMap(stored -> Manifest.read(key, stored.value()));
+        } catch (RumorException e) {
+            if (e.code() != ErrorCode.DENIED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /// The hashes of the stable values, by key.
+    Map<String, String> hashes(String prefix) {
+        Map<String, String> hashes = new HashMap<>();
+        client.forEachStableKey(
+                prefix,
+                each -> hashes.put(
+                        each.value().key(), Manifest.hash(each.value().value())));
+        return hashes;
+    }
+}
