@@ -64,6 +64,25 @@ class VersionExchangeTest {
     }
 
     @Test
+    void anOlderDaemonCannotTakeAJobForAWatchOfAllKeys() {
+        daemon.withVersions("0.3");
+        ConnectOptions options = ConnectOptions.of(Duration.ofMinutes(5));
+        try (RumorClient client = connect();
+                WatchReporter reporter = new WatchReporter("web", () -> "")) {
+            assertThatThrownBy(client::localHost).hasMessageEndingWith("upgrade the daemon");
+            assertThatThrownBy(() -> reporter.openJob(
+                            "web",
+                            List.of("a/"),
+                            true,
+                            List.of(daemon.address()),
+                            options,
+                            ClientIdentity.UNNAMED,
+                            line -> {}))
+                    .hasMessageEndingWith("upgrade the daemon");
+        }
+    }
+
+    @Test
     void aDiagnosisNeedsADaemonOfRelease04() {
         refuse(AskedCase.DIAGNOSIS, ANSWER_OF_0_2);
 

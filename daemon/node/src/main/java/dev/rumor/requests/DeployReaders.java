@@ -5,13 +5,17 @@ import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.text.ReaderText;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.rollout.Manifests;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.rollout.UntestableKeyException;
 import dev.rumor.state.usage.Use;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Names the clients behind a refusal or a warning of a deployment. The plan knows only their members.
@@ -27,10 +31,15 @@ record DeployReaders(Session session) {
     /// A client that lists all keys is probably a backup, but can be a program that reads them at its start.
     CompletableFuture<List<String>> warnings(RolloutRequest request) {
         Map<String, String> exported = new TreeMap<>();
+        BitSet manifests = Manifests.accompanying(
+                request.changes().stream().map(Draft::key).toList());
         request.uses().forEach((member, uses) -> {
-            if (uses.contains(Use.EXPORT)) {
-                exported.put(
-                        member, request.changes().get(uses.indexOf(Use.EXPORT)).key());
+            int key = IntStream.range(0, uses.size())
+                    .filter(k -> uses.get(k) == Use.EXPORT && !manifests.get(k))
+                    .findFirst()
+                    .orElse(-1);
+            if (key >= 0) {
+                exported.put(member, request.changes().get(key).key());
             }
         });
         if (exported.isEmpty()) {

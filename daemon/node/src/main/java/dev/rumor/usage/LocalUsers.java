@@ -135,7 +135,9 @@ public final class LocalUsers {
     public Map<String, List<String>> plannedJobs(Expected expected) {
         return planned.find(expected, () -> jobs(commands.get()), keys -> {
             Map<String, Use> uses = uses(keys, commands.get());
-            return keys.stream().filter(key -> !uses.get(key).isUser()).toList();
+            return keys.stream()
+                    .filter(key -> !uses.getOrDefault(key, Use.NONE).isUser())
+                    .toList();
         });
     }
 

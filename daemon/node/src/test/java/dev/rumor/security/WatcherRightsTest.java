@@ -85,6 +85,37 @@ class WatcherRightsTest extends SecuredNodes {
     }
 
     @Test
+    void aJobLearnsWhichOfItsPrefixesItMayGet() throws IOException {
+        KeyWatch watch = openJob("app/a", "app/c");
+        assertThat(events(watch)).containsExactly("app/a");
+        assertThat(watch.readablePrefixes()).containsExactly("app/a");
+        allow("get app/");
+        assertThat(events(watch)).containsExactly("reset", "app/a", "app/c");
+        assertThat(watch.readablePrefixes()).containsExactly("app/a", "app/c");
+    }
+
+    @Test
+    void onlyAJobWithoutPrefixesNeedsNoRight() throws IOException {
+        allow("set other/");
+        assertThatThrownBy(() -> openJob("app/a")).hasMessageContaining("'get'");
+        assertThat(events(openJob())).isEmpty();
+        assertThat(client.localHost().name()).isEqualTo("n1");
+    }
+
+    private KeyWatch openJob(String... prefixes) throws IOException {
+        ConnectOptions options = new ConnectOptions(TIMEOUT, Credentials.token(write("job.token", token.encode())));
+        return closeLater(closeLater(new WatchReporter("web", () -> ""))
+                .openJob(
+                        "web",
+                        List.of(prefixes),
+                        true,
+                        List.of(node.address()),
+                        options,
+                        ClientIdentity.UNNAMED,
+                        line -> {}));
+    }
+
+    @Test
     void aCursorKnowsTheRightsOfItsWatcher() throws IOException {
         resume();
         allow("get app/a get app/b/narrower get other/");

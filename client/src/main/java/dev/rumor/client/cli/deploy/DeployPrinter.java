@@ -77,8 +77,7 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSi
     /// Lists each key, because a misspelled name of a file appears only here.
     private void printKeysWithoutUsers(RolloutReport report) {
         for (RolloutReport.Coverage each : List.of(RolloutReport.Coverage.UNUSED, RolloutReport.Coverage.UNKNOWN)) {
-            report.keys(each).stream()
-                    .filter(key -> !ManifestKey.matches(key))
+            RolloutText.keysWithoutUsers(report, each)
                     .forEach(key -> line("  " + RolloutText.coverage(each) + ": " + key));
         }
     }

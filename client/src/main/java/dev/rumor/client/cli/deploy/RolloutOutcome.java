@@ -31,8 +31,10 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
                     "no gate has passed after a program read the new value of ",
                     end.keys(RolloutReport.Coverage.UNTESTED));
             if (end.deployment().isEmpty()) {
-                warn("no program has read ", end.keys(RolloutReport.Coverage.UNUSED));
-                warn("no program is known to have read ", end.keys(RolloutReport.Coverage.UNKNOWN));
+                warn("no program has read ", RolloutText.keysWithoutUsers(end, RolloutReport.Coverage.UNUSED));
+                warn(
+                        "no program is known to have read ",
+                        RolloutText.keysWithoutUsers(end, RolloutReport.Coverage.UNKNOWN));
             }
             return;
         }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
@@ -69,6 +70,16 @@ final class RolloutText {
         hosts.remove("");
         return hosts.entrySet().stream()
                 .map(each -> "not awaited (" + each.getKey() + "): " + names(each.getValue()))
+                .toList();
+    }
+
+    /// The keys that deserve a warning. A manifest has no users, which matters only if no other key changes.
+    static List<String> keysWithoutUsers(RolloutReport report, RolloutReport.Coverage coverage) {
+        boolean changesOthers = report.coverage().entrySet().stream()
+                .anyMatch(each ->
+                        each.getValue() != RolloutReport.Coverage.UNCHANGED && !KeyScope.isManifest(each.getKey()));
+        return report.keys(coverage).stream()
+                .filter(key -> !changesOthers || !KeyScope.isManifest(key))
                 .toList();
     }
 

@@ -6,8 +6,10 @@ import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,15 +70,20 @@ final class UsagePrinter {
     /// The caller escapes the lines. Output has a margin, so that it cannot imitate a line of Rumor.
     static List<String> failures(KeyUsage.Host host) {
         List<String> lines = new ArrayList<>();
+        Set<KeyUsage.Command> printed = new HashSet<>(); // a job has a row for each source
         for (KeyUsage.Client client : host.clients()) {
-            client.command().filter(command -> !command.reason().isEmpty()).ifPresent(command -> {
-                lines.add("last failure of " + command.program() + " on " + host.name() + ": " + command.reason());
-                command.output().lines().forEach(line -> lines.add("  | " + line));
-                if (command.isOutputHidden()) {
-                    lines.add("  the output needs the right admin, or a watcher with --share-output and the right get "
-                            + pattern(client.key(), client.isPrefix()));
-                }
-            });
+            client.command()
+                    .filter(command -> !command.reason().isEmpty() && printed.add(command))
+                    .ifPresent(command -> {
+                        lines.add("last failure of " + command.program() + " on " + host.name() + ": "
+                                + command.reason());
+                        command.output().lines().forEach(line -> lines.add("  | " + line));
+                        if (command.isOutputHidden()) {
+                            lines.add("  the output needs the right admin, or a watcher with --share-output"
+                                    + " and the right get "
+                                    + pattern(client.key(), client.isPrefix()));
+                        }
+                    });
         }
         return lines;
     }

@@ -257,8 +257,8 @@ class ClientCodecTest {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup"
-                                + " and access",
+                                + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
+                                + " scope and access",
                         0)));
     }
 

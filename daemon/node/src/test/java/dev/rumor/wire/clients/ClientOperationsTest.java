@@ -60,7 +60,7 @@ class ClientOperationsTest {
     void theLabelsOfTheMetricsStay() {
         String requests = """
             access backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
-            members purge read receipts revert rollout schemas service set_schema status usage versions watch
+            members purge read receipts revert rollout schemas scope service set_schema status usage versions watch
             watcher write
             """;
         String replies = """

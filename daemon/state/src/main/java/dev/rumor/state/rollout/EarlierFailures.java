@@ -5,6 +5,7 @@ import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -77,10 +78,13 @@ final class EarlierFailures {
         if (items.stream().anyMatch(this::isRepeated)) {
             withSomeValues.add(target.origin().name());
         }
+        // A new signature corrects no value.
+        BitSet manifests = Manifests.accompanying(items.stream().map(Item::key).toList());
         boolean testsNoKey = IntStream.range(0, items.size()).noneMatch(target.groups()::canTest);
         if (mayHaveReceived
                 && IntStream.range(0, items.size())
-                        .filter(k -> testsNoKey || target.groups().canTest(k))
+                        .filter(k -> testsNoKey && !manifests.get(k)
+                                || target.groups().canTest(k))
                         .allMatch(k -> isRepeated(items.get(k)))) {
             withAllValues.add(target.origin().name());
         }

@@ -5,6 +5,7 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Draft;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
@@ -47,6 +48,7 @@ final class RolloutUsers {
     private final EarlierFailures failures;
     private final List<Candidate> candidates;
     private final boolean knowsUsers;
+    private final BitSet manifests;
 
     /// The names of the members of each named service.
     private final List<Set<String>> membersOfServices = new ArrayList<>();
@@ -69,6 +71,8 @@ final class RolloutUsers {
     RolloutUsers(RolloutRequest request, Status status, RolloutHost host, EarlierFailures failures) {
         this.request = request;
         this.failures = failures;
+        this.manifests = Manifests.accompanying(
+                request.changes().stream().map(Draft::key).toList());
         // A member of release 0.3 would ignore the roles, so the answers then only reveal the commands.
         boolean hasRoles =
                 status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
@@ -126,7 +130,8 @@ final class RolloutUsers {
         if (Collections.max(answer) == Use.EXPORT && failures.repeatsAllValues(member.name())) {
             answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
         }
-        List<Use> uses = hasRoles ? answer : unknown;
+        List<Use> uses = new ArrayList<>(hasRoles ? answer : unknown);
+        manifests.stream().filter(k -> !uses.get(k).isUser()).forEach(k -> uses.set(k, Use.NONE));
         boolean isPresent = status.reachability() != Reachability.ABSENT;
         return new Candidate(member, isPresent, uses, Collections.max(uses), checks, answer.contains(Use.COMMAND));
     }
@@ -149,6 +154,10 @@ final class RolloutUsers {
     /// The client says that the services use the keys. If no read shows which ones, they must test all.
     private boolean isUseAssumed() {
         return !request.services().isEmpty() && ofServices.isEmpty();
+    }
+
+    private boolean isUseAssumed(int key) {
+        return isUseAssumed() && !manifests.get(key);
     }
 
     /// The members that the rollout lists, the best canary first.
@@ -196,7 +205,7 @@ final class RolloutUsers {
         boolean hasGates = role.isRequired() && hasGates(candidate);
         BitSet groups = new BitSet();
         for (int k = 0; role == Role.USER && k < candidate.uses.size(); k++) {
-            Use use = isNamed(candidate) && isUseAssumed() ? Use.READ : candidate.uses.get(k);
+            Use use = isNamed(candidate) && isUseAssumed(k) ? Use.READ : candidate.uses.get(k);
             if (candidate.hasGateFor(use)
                     && (use != Use.READ || !followed(candidate).get(k))
                     && (hasGates || !gated.get(k))) {
@@ -228,7 +237,7 @@ final class RolloutUsers {
                 .map(each -> each.uses.get(key))
                 .max(Comparator.naturalOrder())
                 .orElse(Use.UNKNOWN);
-        if (strongest.isUser() || isUseAssumed()) {
+        if (strongest.isUser() || isUseAssumed(key)) {
             return Coverage.UNTESTED;
         }
         return strongest == Use.UNKNOWN ? Coverage.UNKNOWN : Coverage.UNUSED;
@@ -253,7 +262,7 @@ final class RolloutUsers {
 
     List<String> namesOfUsers(int key) {
         return candidates.stream()
-                .filter(each -> each.uses.get(key).isUser() || isNamed(each) && isUseAssumed())
+                .filter(each -> each.uses.get(key).isUser() || isNamed(each) && isUseAssumed(key))
                 .map(each -> each.member.name())
                 .toList();
     }

@@ -108,6 +108,29 @@ class RolloutUsersTest {
                 .contains(reason);
     }
 
+    private RolloutRequest signed(String value) {
+        return new RolloutRequest(
+                List.of(put(".rumor-manifest", "new"), put("k", value)),
+                List.of("1", "all"),
+                Duration.ZERO,
+                0,
+                Attributes.NONE,
+                uses,
+                services,
+                deployment);
+    }
+
+    @Test
+    void aSilentMemberBlocksAManifestOnlyIfItIsTheOnlyChange() {
+        starter.write(put(".rumor-manifest", "old"));
+        uses.replaceAll((name, both) -> List.of(Use.NONE, both.getLast()));
+        uses.remove("a");
+        assertThat(starter.engine().preview(signed("old")).refusal()).asString().contains("a did not answer");
+        var preview = starter.engine().preview(signed("new"));
+        assertThat(preview.refusal()).isNull();
+        assertThat(preview.plan().coverage()).containsExactly(Coverage.UNUSED, Coverage.UNTESTED);
+    }
+
     private List<String> reachedBy(String value) {
         return cluster.hosts.stream()
                 .filter(each -> each.seen.contains(value))
