@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import dev.rumor.client.text.KeyPattern;
+import dev.rumor.client.text.ManifestKey;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The keys that affect the output of a job, whether they exist or not. See [KeyWatch#reportScope].
 ///
-/// @param sources prefixes; the *name* of a key is the text after its source
+/// @param sources prefixes, the strongest last; the *name* of a key is the text after its source
 /// @param patterns of names, as in [SchemaRule#pattern]
 /// @param ignored whole keys that a later source overrides
 /// @param manifests whole keys; no other manifest affects the job
@@ -43,11 +44,6 @@ public record KeyScope(
         return new KeyScope(sources, Set.of(), List.of(""), List.of(), Set.of(), Set.of());
     }
 
-    /// Whether the key has the name of the manifest of a signed prefix.
-    public static boolean isManifest(String key) {
-        return key.endsWith(".rumor-manifest");
-    }
-
     /// The keys of one change that affect the job, in their order. If one of them is a template, all names count,
     /// because the new template can read them.
     public List<String> affected(List<String> changedKeys) {
@@ -61,15 +57,24 @@ public record KeyScope(
     }
 
     private List<String> select(List<String> keys, Predicate<String> isRead) {
+        Set<String> changed = new HashSet<>(keys);
         return keys.stream()
-                .filter(key -> isManifest(key)
+                .filter(key -> ManifestKey.matches(key)
                         ? manifests.contains(key)
-                        : !ignored.contains(key) && namesOf(key).anyMatch(isRead))
+                        : !ignored.contains(key) && namesOf(key, changed).anyMatch(isRead))
                 .toList();
     }
 
-    private Stream<String> namesOf(String key) {
-        return sources.stream().filter(key::startsWith).map(source -> key.substring(source.length()));
+    /// Omits a name that the same change overrides, so that a host that uses the value has to test it.
+    private Stream<String> namesOf(String key, Set<String> changed) {
+        return sources.stream().filter(key::startsWith).flatMap(source -> {
+            String name = key.substring(source.length());
+            return sources.stream()
+                            .skip(sources.lastIndexOf(source) + 1L)
+                            .anyMatch(later -> changed.contains(later + name))
+                    ? Stream.empty()
+                    : Stream.of(name);
+        });
     }
 
     /// Omits the names, because a template can derive them from secrets.

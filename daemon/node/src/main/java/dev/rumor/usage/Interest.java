@@ -1,7 +1,7 @@
 package dev.rumor.usage;
 
-import dev.rumor.client.KeyScope;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.ManifestKey;
 import java.util.List;
 
 /// A key or a prefix that one client reads. A prefix sorts directly before everything that it covers.
@@ -20,7 +20,7 @@ record Interest(String client, String key, boolean isPrefix) implements Comparab
 
     /// A job reads a manifest only to verify other keys.
     boolean ignores(String other) {
-        return KeyScope.isManifest(other) && client.contains(JOB);
+        return ManifestKey.matches(other) && client.contains(JOB);
     }
 
     static List<Interest> ofPrefix(String client, String prefix, Rights rights) {

@@ -2,9 +2,9 @@ package dev.rumor.usage;
 
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
-import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.text.ManifestKey;
 import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
@@ -97,7 +97,7 @@ public final class LocalUsers {
     /// A gate receives a value with its result, because only then does its scope show whether the value affects it.
     public ReadNotes notesOf(String name, Principal client, JobWatch job) {
         Consumer<KeyValue> receipts = value -> {
-            if (!job.isGate() && !KeyScope.isManifest(value.key())) {
+            if (!job.isGate() && !ManifestKey.matches(value.key())) {
                 received(value, name);
             }
         };

@@ -278,7 +278,7 @@ class JobProtocolTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nothing", "job", "daemon"})
-    void aKeyStaysCoveredWhenItsRolloutOverridesIt(String restarted) throws IOException {
+    void aKeyThatItsOwnRolloutOverridesIsNotTestedThere(String restarted) throws IOException {
         Job job = run(node, "port", "a/");
         String id = deploy("base/port", "a/port");
         job.read();
@@ -292,7 +292,7 @@ class JobProtocolTest {
         }
         job.succeed();
         assertThat(end(id).hasSucceeded()).isTrue();
-        assertThat(end(id).keys(Coverage.TESTED)).containsExactlyInAnyOrder("base/port", "a/port");
+        assertThat(end(id).keys(Coverage.TESTED)).containsExactly("a/port");
     }
 
     @ParameterizedTest

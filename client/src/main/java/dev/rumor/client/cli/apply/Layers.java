@@ -4,6 +4,7 @@ import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.signing.SignedSets;
 import dev.rumor.client.cli.watch.KeyState;
+import dev.rumor.client.text.ManifestKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -96,14 +97,14 @@ record Layers(Job job, LocalHost host, List<String> prefixes) {
         }
         winners.values().forEach(overridden::remove); // with nested prefixes, a key has several names
         List<String> unlisted = state.values().keySet().stream()
-                .filter(key -> !trusted.containsKey(key) && !SignedSets.isManifest(key))
+                .filter(key -> !trusted.containsKey(key) && !ManifestKey.matches(key))
                 .toList();
         return new Merged(new JobData.Keys(values, job.localFiles(), host), overridden, unlisted);
     }
 
     /// The tools of Consul create an empty key for each folder.
     private static boolean isValue(String key, byte[] value) {
-        return !SignedSets.isManifest(key) && !(key.endsWith("/") && value.length == 0);
+        return !ManifestKey.matches(key) && !(key.endsWith("/") && value.length == 0);
     }
 
     private SortedMap<String, byte[]> verify(List<String> sources, KeyState state) {

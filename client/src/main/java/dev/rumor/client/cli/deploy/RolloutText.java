@@ -1,7 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyScope;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
@@ -77,9 +76,9 @@ final class RolloutText {
     static List<String> keysWithoutUsers(RolloutReport report, RolloutReport.Coverage coverage) {
         boolean changesOthers = report.coverage().entrySet().stream()
                 .anyMatch(each ->
-                        each.getValue() != RolloutReport.Coverage.UNCHANGED && !KeyScope.isManifest(each.getKey()));
+                        each.getValue() != RolloutReport.Coverage.UNCHANGED && !ManifestKey.matches(each.getKey()));
         return report.keys(coverage).stream()
-                .filter(key -> !changesOthers || !KeyScope.isManifest(key))
+                .filter(key -> !changesOthers || !ManifestKey.matches(key))
                 .toList();
     }
 

@@ -43,9 +43,8 @@ public final class InputSigner {
 
     /// The manifest comes last, so that it appears only when the new set is complete.
     public List<InputKey> sign(List<InputKey> input, RumorClient client, Options options) {
-        List<InputKey> keys = input.stream()
-                .filter(each -> !SignedSets.isManifest(each.key()))
-                .toList();
+        List<InputKey> keys =
+                input.stream().filter(each -> !ManifestKey.matches(each.key())).toList();
         SortedMap<String, String> hashes = hashes(keys);
         byte[] manifest = Manifest.sign(prefix, hashes, key);
         checkSize(manifest, hashes.size(), client.status().limits().maxPayload());

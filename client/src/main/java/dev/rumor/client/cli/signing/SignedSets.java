@@ -35,10 +35,6 @@ public final class SignedSets {
         return Encoding.text(Encoding.parseKey(signer.group(1)));
     }
 
-    public static boolean isManifest(String key) {
-        return ManifestKey.matches(key);
-    }
-
     /// The keys of all manifests that can cover a prefix or a key, the outermost first.
     public static List<String> manifestKeys(String source) {
         List<String> keys = new ArrayList<>();

@@ -107,7 +107,7 @@ public final class UnsignedWrites {
         List<String> affected = Stream.concat(
                         keys.contains(prefix + ManifestKey.NAME) ? signed.keySet().stream() : Stream.empty(),
                         keys.stream())
-                .filter(key -> key.startsWith(prefix) && !SignedSets.isManifest(key))
+                .filter(key -> key.startsWith(prefix) && !ManifestKey.matches(key))
                 .toList();
         Map<String, String> current = changes.keySet().containsAll(affected) ? Map.of() : stored.hashes(prefix);
         return affected.stream()
