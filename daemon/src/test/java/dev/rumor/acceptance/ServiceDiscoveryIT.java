@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -25,13 +22,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the example in `docs/service-discovery.md` with two daemons, two web servers and nginx.
+/// Registers two web servers as in `docs/service-discovery.md`, and gives them to nginx with `rumor watch --service`.
 @Tag("slow")
 class ServiceDiscoveryIT {
 
     private static final DocumentationPage PAGE = DocumentationPage.read("docs/service-discovery.md");
-    private static final List<String> SCRIPTS =
-            PAGE.blocks("sh").map(DocumentationPage.Block::text).toList();
+    private static final String REGISTER =
+            PAGE.blocks("sh").findFirst().orElseThrow().text();
+
+    private static final String WATCH = "exec rumor watch --service web --line 'server {endpoint};' --write web"
+            + " --exec 'nginx -t && nginx -s reload'";
+
+    private static final String SERVER = """
+        upstream web { include web/instances; }
+        server {
+            listen 127.0.0.1:%d;
+            location / { proxy_pass http://web; }
+        }
+        """;
 
     @TempDir
     private Path home;
@@ -70,8 +78,8 @@ class ServiceDiscoveryIT {
     void nginxSendsRequestsToTheWebServersThatAreUp() throws Exception {
         DaemonProcess web = daemon("web", ports.get(0), List.of());
         DaemonProcess proxy = daemon("proxy", ports.get(1), List.of(ports.get(0)));
-        HttpServer first = startWebServer(web, "first");
-        HttpServer second = startWebServer(proxy, "second");
+        Backend first = startWebServer(web, "first");
+        Backend second = startWebServer(proxy, "second");
         Program nginx = start(proxy, "exec nginx");
         running.add(() -> {
             nginx.signal("TERM"); // also ends its workers
@@ -79,30 +87,27 @@ class ServiceDiscoveryIT {
         });
         await("nginx").until(() -> Files.exists(home.resolve("nginx.pid")));
 
-        String server = PAGE.blocks("nginx").findFirst().orElseThrow().text();
-        Files.writeString(
-                home.resolve("conf.d/proxy.conf"),
-                server.replace("80", "127.0.0.1:" + ports.get(2)).replace("/etc/nginx", home.toString()));
-        Program watch = start(proxy, "exec " + SCRIPTS.get(1).replace("/etc/nginx", home.toString()));
+        Files.writeString(home.resolve("conf.d/proxy.conf"), SERVER.formatted(ports.get(2)));
+        Program watch = start(proxy, WATCH);
         await("first response").ignoreExceptions().until(() -> request().equals("first"));
         await("second response").ignoreExceptions().until(() -> request().equals("second"));
 
         Path file = home.resolve("web/instances");
-        String remaining = "server 127.0.0.1:" + second.getAddress().getPort() + ";\n";
+        String remaining = "server 127.0.0.1:" + second.port() + ";\n";
         // nginx rejects both addresses without a query to a name server.
         String add = "rumor service add web --port 80 ";
         assertThat(start(web, add + "--id a --address no..name && " + add + "--id b --address ::1%lo")
                         .exitCode())
                 .isZero();
         await("warning").until(() -> watch.errorLines().toString().contains("'a' of web at no..name:80, 'b' of web"));
-        first.stop(0);
+        first.close();
         await("removal").until(() -> Files.readString(file).equals(remaining));
         assertThat(start(web, "rumor service remove a && rumor service remove b")
                         .exitCode())
                 .isZero();
 
         long earlierFailures = failures(watch);
-        second.stop(0);
+        second.close();
         await("failure").until(() -> failures(watch) > earlierFailures);
         assertThat(file).hasContent(remaining);
 
@@ -124,17 +129,11 @@ class ServiceDiscoveryIT {
         return daemon;
     }
 
-    private HttpServer startWebServer(DaemonProcess host, String response) throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(response.getBytes(UTF_8));
-            exchange.close();
-        });
-        server.start();
-        running.add(() -> server.stop(0));
-        String port = String.valueOf(server.getAddress().getPort());
-        assertThat(start(host, SCRIPTS.get(0).replace("8080", port)).exitCode()).isZero();
+    private Backend startWebServer(DaemonProcess host, String response) throws Exception {
+        Backend server = new Backend(response);
+        running.add(server);
+        String port = String.valueOf(server.port());
+        assertThat(start(host, REGISTER.replace("8080", port)).exitCode()).isZero();
         return server;
     }
 
