@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -45,6 +47,11 @@ final class SmallDisk implements AutoCloseable {
         return root.resolve("data");
     }
 
+    /// A command that runs its arguments in the namespace, where the file system is the subdirectory `disk`.
+    List<String> enter() {
+        return List.of("nsenter", "--target=" + namespace.pid(), "--user", "--mount", "--preserve-credentials");
+    }
+
     void free() throws IOException {
         Files.deleteIfExists(root.resolve("filler"));
     }
@@ -64,20 +71,16 @@ final class SmallDisk implements AutoCloseable {
     // --- the daemon
 
     SmallDisk startDaemon() {
-        daemon = Program.start(
-                directory,
-                "nsenter",
-                "--target=" + namespace.pid(),
-                "--user",
-                "--mount",
-                "--preserve-credentials",
+        List<String> command = new ArrayList<>(enter());
+        command.addAll(List.of(
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "RUMOR_JAVA_OPTS=-Xmx320m -XX:TieredStopAtLevel=1",
                 Program.LAUNCHER.toString(),
                 "daemon",
                 "--listen=" + address,
-                "--data-dir=" + directory.resolve("disk/data"));
+                "--data-dir=" + directory.resolve("disk/data")));
+        daemon = Program.start(directory, "env", command.toArray(String[]::new));
         return this;
     }
 
