@@ -25,6 +25,8 @@ public record KeyScope(
         Set<String> ignored,
         Set<String> manifests) {
 
+    private static final int MAX_ORDERED_SOURCES = 32;
+
     public KeyScope {
         sources = List.copyOf(Arguments.required(sources, "sources"));
         names = copy(Arguments.required(names, "names"));
@@ -57,7 +59,8 @@ public record KeyScope(
     }
 
     private List<String> select(List<String> keys, Predicate<String> isRead) {
-        Set<String> changed = new HashSet<>(keys);
+        // The search for new overrides is quadratic in the sources, and runs on the node.
+        Set<String> changed = sources.size() <= MAX_ORDERED_SOURCES ? new HashSet<>(keys) : Set.of();
         return keys.stream()
                 .filter(key -> ManifestKey.matches(key)
                         ? manifests.contains(key)
@@ -69,9 +72,10 @@ public record KeyScope(
     private Stream<String> namesOf(String key, Set<String> changed) {
         return sources.stream().filter(key::startsWith).flatMap(source -> {
             String name = key.substring(source.length());
-            return sources.stream()
-                            .skip(sources.lastIndexOf(source) + 1L)
-                            .anyMatch(later -> changed.contains(later + name))
+            return !changed.isEmpty()
+                            && sources.stream()
+                                    .skip(sources.lastIndexOf(source) + 1L)
+                                    .anyMatch(later -> changed.contains(later + name))
                     ? Stream.empty()
                     : Stream.of(name);
         });

@@ -154,7 +154,8 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         if (request.getSerializedSize() > RumorClient.MAX_PAYLOAD_BYTES) {
             throw RumorException.of(
                     ErrorCode.TOO_LARGE,
-                    "the rollout exceeds the limit of a request, " + RumorClient.MAX_PAYLOAD_BYTES + " bytes");
+                    "the rollout exceeds the limit of a request, " + RumorClient.MAX_PAYLOAD_BYTES
+                            + " bytes; with 'rumor import --sign', jobs apply a larger set at once");
         }
         ClientRequest.Builder message = ClientRequest.newBuilder();
         return call.needsDeployments() ? message.setDeployment(request) : message.setRollout(request);

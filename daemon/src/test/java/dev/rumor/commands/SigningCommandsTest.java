@@ -110,6 +110,15 @@ class SigningCommandsTest {
         nodes.close();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"import", "deploy"})
+    void anOuterSetEndsTheSetsInsideIt(String command) {
+        String outer = "sets/outer-" + command + "/";
+        run(0, "import DIR --sign --prefix " + outer + "inner/");
+        run(0, command + " DIR --sign --prefix " + outer);
+        assertThat(clients.getFirst().get(outer + "inner/.rumor-manifest")).isEmpty();
+    }
+
     /// @param command `@` precedes a shared file, `P/` is the prefix, and `~` is a space within an argument
     private String execute(int expectedCode, String command) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -72,7 +72,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         source.checkPruning(prune, force, spec);
         try {
-            importAll(sign.signer(source, node, spec), source.read(stdio, hide));
+            importAll(sign.signer(source, node, spec, stdio::printError), source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }

@@ -29,7 +29,7 @@ record DryRun(
     void print(Output out) throws StepFailure {
         Job job = layers.job();
         JobData data = new JobData(layers.merge(state.keys(), undeployed).keys(), state.instances());
-        Renderer masking = new Renderer(job, true);
+        Renderer masking = new Renderer(job, true, log);
         masking.requireFiles(data.keys());
         try {
             compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
@@ -38,7 +38,7 @@ record DryRun(
                 throw masked;
             }
             try {
-                compare(new Renderer(job, false), data, new KeyDiff(out, false, new HiddenValues(List.of("*"))));
+                compare(new Renderer(job, false, log), data, new KeyDiff(out, false, new HiddenValues(List.of("*"))));
             } catch (StepFailure real) {
                 throw new StepFailure(real.reason() + "; with placeholders for the secrets: " + masked.reason());
             }

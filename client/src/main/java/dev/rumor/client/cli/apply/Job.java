@@ -28,7 +28,7 @@ record Job(
 
     /// @param prefixes with placeholders, the strongest last
     /// @param line in the job file
-    record Sources(List<String> prefixes, List<String> services, List<String> signers, int line) {
+    record Sources(List<String> prefixes, List<String> services, List<String> signers, Path file, int line) {
         static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]+)}");
 
         /// @throws RumorException if the host lacks a tag
@@ -43,8 +43,8 @@ record Job(
         private String fact(String name, LocalHost host) {
             String value = name.equals("name") ? host.name() : host.tags().getOrDefault(name, "");
             if (value.isEmpty()) {
-                throw RumorException.failed("line " + line + ": sources: " + host.name() + " has no value for {" + name
-                        + "}; start its daemon with --tag " + name + "=VALUE");
+                throw RumorException.failed(file + ": line " + line + ": sources: " + host.name()
+                        + " has no value for {" + name + "}; start its daemon with --tag " + name + "=VALUE");
             }
             return value;
         }

@@ -100,6 +100,7 @@ final class JobFile {
                         .distinct()
                         .toList(),
                 settings.list("signers", SignedSets::parseSigner),
+                file,
                 settings.line("sources"));
     }
 

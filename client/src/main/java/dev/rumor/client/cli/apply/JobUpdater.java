@@ -54,7 +54,7 @@ final class JobUpdater {
             Layers layers, FileSet files, Map<String, String> connection, LongPredicate pause, Consumer<String> log) {
         this.layers = layers;
         this.files = files;
-        renderer = new Renderer(layers.job(), false);
+        renderer = new Renderer(layers.job(), false, log);
         pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, log);
         search = new ChangeSearch(pipeline, HostLookups::unresolved);
         saved = new SavedData(files.privateDirectory(), layers);

@@ -77,8 +77,8 @@ final class Pipeline implements ChangeSearch.Steps {
             }
             files.commit(true);
             if (changed > 0 && !revision.isEmpty()) {
-                log.accept("applied revision " + revision + ", which changes " + changed
-                        + (changed == 1 ? " file" : " files"));
+                log.accept((mustCheck ? "recovered from a failure with" : "applied") + " revision " + revision
+                        + ", which changes " + changed + (changed == 1 ? " file" : " files"));
             }
         } catch (StepFailure | IOException | RumorException e) {
             throw undo(e);

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -48,6 +50,7 @@ final class Renderer {
     final Set<String> readPrefixes = new TreeSet<>();
 
     private final Job job;
+    private final Consumer<String> log;
     private final boolean masksSecrets;
     private final Predicate<String> isFile;
     private final Templates templates = new Templates();
@@ -55,7 +58,8 @@ final class Renderer {
     /// A change of an instance must not start `sops` again.
     private final Map<String, Decrypted> decrypted = new HashMap<>();
 
-    Renderer(Job job, boolean masksSecrets) {
+    Renderer(Job job, boolean masksSecrets, Consumer<String> log) {
+        this.log = log;
         this.job = job;
         this.masksSecrets = masksSecrets;
         this.isFile = KeyPattern.anyOf(job.patterns());
@@ -73,11 +77,6 @@ final class Renderer {
     Rendered render(JobData data) throws StepFailure {
         try {
             return renderAll(data, select(data.keys()));
-        } catch (TemplateException e) {
-            String cause = String.valueOf(e.getMessage());
-            throw job.identity().isPresent() && !masksSecrets
-                    ? new StepFailure(e.place() + ": the template has failed", cause, false)
-                    : new StepFailure(cause);
         } catch (RumorException e) {
             throw new StepFailure(StepFailure.describe(e));
         }
@@ -102,30 +101,33 @@ final class Renderer {
                         keys.localFiles().entrySet().stream())
                 .forEach(each -> {
                     String name = each.getKey();
+                    selected.put(name, plain(name, each.getValue()));
                     String other = names.put(path(name), name);
                     if (other != null) {
                         throw RumorException.failed(
                                 "'" + other + "' and '" + name + "' would be the same file; rename one");
                     }
-                    selected.put(name, plain(name, each.getValue()));
                 });
         return selected;
     }
 
-    private static String path(String name) {
-        return name.endsWith(TEMPLATE) || name.endsWith(".age") ? name.substring(0, name.lastIndexOf('.')) : name;
+    /// An ordinary key such as `max.age` keeps its name.
+    private String path(String name) {
+        Decrypted known = decrypted.get(name);
+        boolean isAge = name.endsWith(".age")
+                && known != null
+                && !Arrays.equals(known.plain(), known.value().array());
+        return name.endsWith(TEMPLATE) || isAge ? name.substring(0, name.lastIndexOf('.')) : name;
     }
 
     /// The revision depends on all files, so the templates that contain it are rendered twice.
-    private Rendered renderAll(JobData data, SortedMap<String, byte[]> selected) throws TemplateException {
+    private Rendered renderAll(JobData data, SortedMap<String, byte[]> selected) throws StepFailure {
         SortedMap<String, byte[]> files = new TreeMap<>();
         Map<String, byte[]> withRevision = new TreeMap<>();
         for (Map.Entry<String, byte[]> each : selected.entrySet()) {
             String name = each.getKey();
             View view = new View(data, NO_REVISION);
-            files.put(
-                    path(name),
-                    name.endsWith(TEMPLATE) ? templates.render(name, each.getValue(), view) : each.getValue());
+            files.put(path(name), name.endsWith(TEMPLATE) ? view.render(name, each.getValue()) : each.getValue());
             if (view.hasReadRevision) {
                 withRevision.put(name, each.getValue());
             }
@@ -135,7 +137,7 @@ final class Renderer {
         });
         String revision = revision(files);
         for (Map.Entry<String, byte[]> each : withRevision.entrySet()) {
-            files.put(path(each.getKey()), templates.render(each.getKey(), each.getValue(), new View(data, revision)));
+            files.put(path(each.getKey()), new View(data, revision).render(each.getKey(), each.getValue()));
         }
         return new Rendered(files, revision);
     }
@@ -167,7 +169,7 @@ final class Renderer {
     }
 
     private byte[] decrypt(String name, byte[] value) {
-        if (!Secrets.isEncrypted(name, value)) {
+        if (!Secrets.isEncrypted(job.identity().isPresent() ? name : name.replaceFirst("\\.age$", ""), value)) {
             return value;
         }
         Path identity = job.identity()
@@ -179,14 +181,42 @@ final class Renderer {
         private final JobData data;
         private final String revision;
         private boolean hasReadRevision;
+        private boolean hasReadValue;
+
+        /// The name of the last read, if its key does not exist.
+        private Optional<String> absent = Optional.empty();
 
         View(JobData data, String revision) {
             this.data = data;
             this.revision = revision;
         }
 
+        /// Clients without the right for a value see the reason, so only the details may quote it.
+        byte[] render(String name, byte[] source) throws StepFailure {
+            try {
+                return templates.render(name, source, this);
+            } catch (TemplateException e) {
+                String cause = String.valueOf(e.getMessage());
+                boolean hasSecrets = job.identity().isPresent();
+                if (masksSecrets || !hasSecrets && !hasReadValue) {
+                    throw new StepFailure(cause);
+                }
+                String text = new String(source, StandardCharsets.UTF_8);
+                String summary = absent.filter(
+                                key -> !hasSecrets && text.contains(key) && cause.contains("key '" + key + "'"))
+                        .map(key -> "the key '" + key + "' is missing")
+                        .orElse("the template has failed");
+                if (!hasSecrets) {
+                    log.accept(cause);
+                }
+                throw new StepFailure(e.place() + ": " + summary, cause, false);
+            }
+        }
+
         @Override
         public Optional<byte[]> key(String name) {
+            absent = Optional.of(name).filter(any -> !data.keys().values().containsKey(name));
+            hasReadValue |= absent.isEmpty();
             note(readNames, name);
             return Optional.ofNullable(data.keys().values().get(name)).map(value -> plain(name, value));
         }

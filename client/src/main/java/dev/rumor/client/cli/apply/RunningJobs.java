@@ -69,7 +69,7 @@ final class RunningJobs implements AutoCloseable {
             job.sources().prefixesOf(host);
         } catch (RumorException e) {
             list.jobs().remove(job.name());
-            list.errors().put(job.name(), job.name() + ": " + e.getMessage());
+            list.errors().put(job.name(), StepFailure.describe(e));
         }
     }
 

@@ -91,7 +91,7 @@ public final class DeployCommand extends RolloutCommand {
     @Override
     void run() {
         source.checkPruning(prune, force, spec);
-        Optional<InputSigner> signer = sign.signer(source, node, spec);
+        Optional<InputSigner> signer = sign.signer(source, node, spec, stdio::printError);
         DeployReport deployed;
         try {
             deployed = send(emptyPlan(), uncheckedSyntax.patterns(), signer, source.read(stdio, hide));

@@ -6,9 +6,11 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// Adds the manifest to the input of `import` or `deploy`. The keys of the cluster can cause a refusal, but are never
@@ -31,17 +33,19 @@ public final class InputSigner {
 
     private final ImportSource source;
     private final SigningKey key;
+    private final Consumer<String> log;
     private final String prefix;
     private final String manifestKey;
 
-    InputSigner(ImportSource source, SigningKey key) {
+    InputSigner(ImportSource source, SigningKey key, Consumer<String> log) {
+        this.log = log;
         this.source = source;
         this.key = key;
         this.prefix = source.prefix();
         this.manifestKey = prefix + ManifestKey.NAME;
     }
 
-    /// The manifest comes last, so that it appears only when the new set is complete.
+    /// The manifest follows the values, so that it appears only when the new set is complete.
     public List<InputKey> sign(List<InputKey> input, RumorClient client, Options options) {
         List<InputKey> keys =
                 input.stream().filter(each -> !ManifestKey.matches(each.key())).toList();
@@ -61,8 +65,25 @@ public final class InputSigner {
         }
         // The dry run of a pull request has another token than the deployment.
         boolean keepsSigner = options.isDryRun() && signed.equals(Optional.of(hashes));
-        return Stream.concat(keys.stream(), Stream.of(InputKey.set(manifestKey, keepsSigner ? before : manifest, 0)))
-                .toList();
+        List<InputKey> all = new ArrayList<>(keys);
+        all.add(InputKey.set(manifestKey, keepsSigner ? before : manifest, 0));
+        // Otherwise, the deletion of this manifest would return jobs to an inner one.
+        stored.keysBelow(prefix).forEach(inner -> all.add(InputKey.delete(inner)));
+        if (!options.isDryRun()) {
+            warnOfNewSigner(before);
+        }
+        return all;
+    }
+
+    /// If no value changes, no job tests the new signature.
+    private void warnOfNewSigner(byte[] before) {
+        String signer = Encoding.text(key.publicKey());
+        if (Manifest.read(manifestKey, before)
+                .filter(old -> !old.signer().equals(signer))
+                .isPresent()) {
+            log.accept("warning: another token has signed " + prefix
+                    + " so far; jobs refuse the new set unless their signers include " + signer);
+        }
     }
 
     private static SortedMap<String, String> hashes(List<InputKey> keys) {

@@ -9,6 +9,7 @@ import dev.rumor.client.security.Token;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -25,7 +26,7 @@ public final class SignOption {
     }
 
     /// Returns nothing without the option.
-    public Optional<InputSigner> signer(ImportSource source, NodeOptions node, CommandSpec spec) {
+    public Optional<InputSigner> signer(ImportSource source, NodeOptions node, CommandSpec spec, Consumer<String> log) {
         if (!isSet) {
             return Optional.empty();
         }
@@ -39,7 +40,7 @@ public final class SignOption {
                         "--sign needs the token of a signer in --token-file or RUMOR_TOKEN_FILE; "
                                 + "it uses neither a certificate nor the local token of a daemon"));
         try {
-            return Optional.of(new InputSigner(source, Token.read(file).key()));
+            return Optional.of(new InputSigner(source, Token.read(file).key(), log));
         } catch (IOException e) {
             throw RumorException.of(ErrorCode.DENIED, e.getMessage());
         }

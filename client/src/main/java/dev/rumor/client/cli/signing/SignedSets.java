@@ -84,7 +84,9 @@ public final class SignedSets {
             }
         }
         throw RumorException.failed(
-                problems.isEmpty() ? source + " is not signed: deploy it with --sign" : problems.get(0));
+                problems.isEmpty()
+                        ? source + " is not signed: deploy it, or a prefix above it, with --sign"
+                        : problems.get(0));
     }
 
     private static byte[] matching(String key, String hash, byte @Nullable [] value) {

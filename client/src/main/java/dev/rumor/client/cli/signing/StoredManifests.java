@@ -5,8 +5,10 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.ManifestKey;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +31,14 @@ record StoredManifests(RumorClient client) {
             }
             return Optional.empty();
         }
+    }
+
+    /// The manifests of the longer prefixes.
+    List<String> keysBelow(String prefix) {
+        return hashes(prefix).keySet().stream()
+                .filter(key -> ManifestKey.matches(key) && !key.equals(prefix + ManifestKey.NAME))
+                .sorted()
+                .toList();
     }
 
     /// The hashes of the stable values, by key.

@@ -171,6 +171,9 @@ public final class FileSet implements AutoCloseable {
         for (String path : journalPaths()) {
             try {
                 byte[] content = tree.read(path);
+                if (Files.exists(FileWrites.temporary(tree.file(path)))) {
+                    Files.delete(FileWrites.temporary(tree.file(path)));
+                }
                 if (Files.exists(previous.of(path))) {
                     Files.move(previous.of(path), tree.file(path), StandardCopyOption.ATOMIC_MOVE);
                 } else if (content != null

@@ -47,7 +47,7 @@ public final class FileWrites {
     }
 
     static void replaceAtomically(Path file, byte[] content, FileAccess access) throws IOException {
-        Path temporary = file.resolveSibling(FilePaths.RESERVED + "-new");
+        Path temporary = temporary(file);
         Files.deleteIfExists(temporary);
         // A reader that opens the file before it has its permissions could read the content later.
         FileAttribute<?>[] initial = access.mode() == FileAccess.UNSET
@@ -65,6 +65,10 @@ public final class FileWrites {
         } finally {
             Files.deleteIfExists(temporary);
         }
+    }
+
+    static Path temporary(Path file) {
+        return file.resolveSibling(FilePaths.RESERVED + "-new");
     }
 
     private static void write(FileChannel out, byte[] content, Path file) throws IOException {

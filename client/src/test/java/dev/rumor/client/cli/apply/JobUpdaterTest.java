@@ -229,6 +229,24 @@ class JobUpdaterTest extends JobScenario {
     }
 
     @Test
+    void theReasonNamesAMissingKeyButQuotesNoValue() throws IOException {
+        set("zone/a/v", "hunter2");
+        startWithTemplate();
+        set("base/f.peb", "{{ key('v') | int }}");
+        assertThat(update()).isEqualTo("f.peb, line 1: the template has failed");
+        assertThat(outcome.failure().orElseThrow().output()).contains("hunter2");
+        set("base/f.peb", "{{ key('v') }}\n{{ key('port') }}");
+        assertThat(update()).isEqualTo("f.peb, line 2: the key 'port' is missing");
+    }
+
+    @Test
+    void anOrdinaryKeyKeepsTheEndingOfAge() throws IOException {
+        set("base/max.age", "1h30m");
+        update();
+        assertThat(file("max.age")).hasContent("1h30m");
+    }
+
+    @Test
     void damagedStateIsNamed() throws IOException {
         startWithTemplate();
         stop();

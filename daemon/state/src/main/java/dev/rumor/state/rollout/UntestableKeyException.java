@@ -13,7 +13,8 @@ public final class UntestableKeyException extends IllegalArgumentException {
 
     UntestableKeyException(String key, List<String> users) {
         super("no member can test '" + key + "': its users (" + RolloutTally.abridge(users)
-                + ") have no gate, are absent or are in maintenance; add a health check or 'watch --exec', or use"
+                + ") have no gate, are absent or are in maintenance; add a health check, a running job or"
+                + " 'watch --exec', or use"
                 + " --allow-untested");
         this.key = key;
     }
