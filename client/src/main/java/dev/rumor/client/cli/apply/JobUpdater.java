@@ -114,8 +114,8 @@ final class JobUpdater {
             endRollout(state);
             JobData working = search.working;
             if (!state.hadKeys() && working != null && !working.keys().values().isEmpty()) {
-                throw RumorException.failed(
-                        "the node has no keys of the sources, but it may have lost its data; the files remain until one is set");
+                throw RumorException.failed("the node has no keys of the sources, but it may have lost its data;"
+                        + " the files remain until one is set");
             }
             Layers.Merged merged = layers.merge(state);
             if (working == null) {

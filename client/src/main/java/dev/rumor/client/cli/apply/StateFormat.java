@@ -103,7 +103,7 @@ final class StateFormat {
                 int end = in.limit() - Integer.BYTES;
                 if (end < Integer.BYTES || in.getInt(end) != checksum(in.array(), end) || in.getInt() != VERSION) {
                     throw new IOException(
-                            "it is damaged or from a later release; delete it, and the job starts with the current keys");
+                            "it is damaged or from a later release; delete it to start with the current keys");
                 }
                 return Optional.of(new Decoder(in));
             } catch (NoSuchFileException e) {
