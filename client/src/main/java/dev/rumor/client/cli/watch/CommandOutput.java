@@ -56,7 +56,8 @@ final class CommandOutput implements AutoCloseable {
     /// Starts the command, also on a host that cannot create the pipes.
     Process start(ProcessBuilder command) throws IOException, InterruptedException {
         if (file != null) {
-            Files.deleteIfExists(file); // a daemon of an earlier command can still write to it
+            // A new file, because a daemon of an earlier command can still write to the old one.
+            FileWrites.replacePrivately(file, new byte[0]);
             return command.redirectErrorStream(true)
                     .redirectOutput(file.toFile())
                     .start();

@@ -225,7 +225,12 @@ final class FileJournal implements AutoCloseable {
     }
 
     private void save(String name, String text) throws IOException {
-        FileWrites.replaceAtomically(own.resolve(name), text.getBytes(StandardCharsets.UTF_8), FileAccess.NONE);
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        if (prefix.startsWith(JOB)) {
+            FileWrites.replacePrivately(own.resolve(name), content);
+        } else {
+            FileWrites.replaceAtomically(own.resolve(name), content, FileAccess.NONE);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.cli.watch.KeyState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -178,8 +179,11 @@ class JobUpdaterTest extends JobScenario {
             assertThat(outcome.failure() + outcome.problem() + log).doesNotContain("hunter2");
             assertThat(file(".rumor-watch/error")).content().contains("hunter2");
         }
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("f"))))
-                .isEqualTo("rw-------");
+        for (String path : List.of("f", ".rumor-watch/last-good", ".rumor-watch/output", ".rumor-watch/error")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(path))))
+                    .as(path)
+                    .isEqualTo("rw-------");
+        }
     }
 
     @Test
@@ -244,6 +248,19 @@ class JobUpdaterTest extends JobScenario {
         set("base/max.age", "1h30m");
         update();
         assertThat(file("max.age")).hasContent("1h30m");
+    }
+
+    /// Later releases must read these files, so another result needs a new version and a migration.
+    @Test
+    void theFormatOfTheSavedStateIsStable() throws IOException {
+        startWithTemplate();
+        stage("base/v", "2");
+        update();
+        StringBuilder hashes = new StringBuilder();
+        for (String name : List.of("keys", "instances", "rollout")) {
+            hashes.append(KeyState.hash(Files.readAllBytes(file(".rumor-watch/" + name))), 0, 8);
+        }
+        assertThat(hashes.toString()).isEqualTo("c9f59ef4503bfa5c3a9f13ff");
     }
 
     @Test
