@@ -31,12 +31,12 @@ class ApplyCrashIT {
 
     private static final String JOB = """
         sources = ["app/"]
-        directory = "%s"
+        directory = "%1$s"
         identity = "../identity"
         allow_unsigned = true
-        check = "step check"
-        reload = "step reload"
-        confirm = "step confirm"
+        check = "'%2$s' check"
+        reload = "'%2$s' reload"
+        confirm = "'%2$s' confirm"
         confirm_timeout = "1h"
         """;
 
@@ -64,7 +64,7 @@ class ApplyCrashIT {
         ExternalTool.required("age-keygen").run("", "-o", host.path("identity"));
         host.install("step", STEP);
         host.install("age", "bin/step decrypt; exec age \"$@\"");
-        host.write("jobs/app.toml", JOB.formatted("../out"));
+        host.write("jobs/app.toml", JOB.formatted("../out", host.path("bin/step")));
     }
 
     /// Each version also has one file that the other one lacks.
@@ -97,14 +97,14 @@ class ApplyCrashIT {
                 .isEmpty();
     }
 
-    private int applyOnce(List<String> wrapper) {
-        host.start(wrapper, "--once");
+    private int applyOnce(SmallDisk disk) {
+        host.start(disk.enter(), "--once");
         return host.process().exitCode();
     }
 
-    private void prepareChange(List<String> wrapper) throws IOException {
+    private void prepareChange() throws IOException {
         publish("old");
-        assertThat(applyOnce(wrapper)).as(host::log).isZero();
+        host.rumor("apply", host.path("jobs"), "--once");
         publish("new");
     }
 
@@ -129,15 +129,15 @@ class ApplyCrashIT {
 
     private void assertNextStartLoads(String version) throws IOException {
         host.write("steps", "");
-        assertThat(applyOnce(List.of())).as(host::log).isZero();
+        host.rumor("apply", host.path("jobs"), "--once");
         assertFiles(host.home.resolve("out"), version);
-        assertThat(host.read("steps").lines()).containsExactly("decrypt", "check", "reload", "confirm");
+        assertThat(host.read("steps").lines()).containsExactly("check", "reload", "confirm");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"decrypt", "check", "reload", "confirm"})
     void theNextStartUndoesAKilledStep(String step) throws IOException {
-        prepareChange(List.of());
+        prepareChange();
         interrupt(List.of(), step, "KILL");
         assertUndoWithoutDaemon();
         assertNextStartLoads("new");
@@ -145,7 +145,7 @@ class ApplyCrashIT {
 
     @Test
     void theNextStartUndoesAKilledInstallation() throws IOException {
-        prepareChange(List.of());
+        prepareChange();
         host.write("pause-check", ""); // for a signal that arrives after the last file
         host.start();
         await().pollInterval(Duration.ofMillis(1))
@@ -158,7 +158,7 @@ class ApplyCrashIT {
 
     @Test
     void sigtermUndoesTheChangeAndTheNextStartReloadsTheProgram() throws IOException {
-        prepareChange(List.of());
+        prepareChange();
         interrupt(List.of(), "confirm", "TERM");
         assertFiles(host.home.resolve("out"), "old");
         publish("old");
@@ -167,13 +167,15 @@ class ApplyCrashIT {
 
     @Test
     void aFullDiskLeavesACompleteSet() throws IOException {
-        host.write("jobs/app.toml", JOB.formatted("../disk/data"));
+        host.write("jobs/app.toml", JOB.formatted("../disk/data", host.path("bin/step")));
         try (SmallDisk disk = new SmallDisk(host.home)) {
-            prepareChange(disk.enter());
+            publish("old");
+            assertThat(applyOnce(disk)).as(host::log).isZero();
+            publish("new");
             // The space ends before the first file, between the files, and in their private copy.
             for (int freeFiles : List.of(0, FILES / 2, FILES * 3 / 2)) {
                 disk.leaveFree((long) freeFiles * FILE_BYTES);
-                assertThat(applyOnce(disk.enter())).as(host::log).isOne();
+                assertThat(applyOnce(disk)).as(host::log).isOne();
                 assertThat(host.log()).containsIgnoringCase("no space");
                 assertFiles(disk.data(), "old");
             }
@@ -181,7 +183,7 @@ class ApplyCrashIT {
             disk.free();
             interrupt(disk.enter(), "reload", "KILL");
             disk.leaveFree(0);
-            assertThat(applyOnce(disk.enter())).as(host::log).isOne();
+            assertThat(applyOnce(disk)).as(host::log).isOne();
             assertFiles(disk.data(), "old");
 
             disk.leaveFree(0);

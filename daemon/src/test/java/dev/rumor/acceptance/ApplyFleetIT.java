@@ -298,15 +298,20 @@ class ApplyFleetIT {
                 "jobs/list.toml",
                 signers + "sources = ['block/']\ndirectory = '../list'\nreload = 'load'\npause = '1ms'");
         database.start();
-        for (String version : List.of("old", "new")) {
-            for (int part = 0; part < 40; part++) {
-                ci.write("list/part" + part, (version + "\n").repeat(125_000));
-            }
-            ci.rumor("import", ci.path("list"), "--prefix=block/", "--sign");
-            await().untilAsserted(() ->
-                    assertThat(database.home.resolve("loaded")).content().contains("5000000 " + version));
+        importList("old", 1);
+        importList("new", 125_000); // 20 MB
+        assertThat(database.read("loaded").lines()).containsExactly("40 old", "5000000 new");
+    }
+
+    private void importList(String version, int linesPerPart) throws IOException {
+        int parts = 40;
+        for (int part = 0; part < parts; part++) {
+            ci.write("list/part" + part, (version + "\n").repeat(linesPerPart));
         }
-        assertThat(database.read("loaded").lines()).containsExactly("5000000 old", "5000000 new");
+        ci.rumor("import", ci.path("list"), "--prefix=block/", "--sign");
+        String complete = parts * linesPerPart + " " + version;
+        await().untilAsserted(() ->
+                assertThat(database.home.resolve("loaded")).content().contains(complete));
     }
 
     private JobHost.Result deploy() {
