@@ -19,13 +19,13 @@ class KeyScopeTest {
             List.of("list/"),
             List.of("*.conf"),
             Set.of("a/secret", "a/t.peb"),
-            Set.of(".rumor-manifest"));
+            Set.of("b/.rumor-manifest"));
 
     @ParameterizedTest
     @CsvSource({
         "b/secret a/secret c/secret a/other, b/secret",
         "a/list/1 a/list/.rumor-manifest b/x.conf, a/list/1 b/x.conf",
-        ".rumor-manifest a/t.peb a/other, .rumor-manifest",
+        "b/.rumor-manifest a/t.peb a/other, b/.rumor-manifest",
         "b/t.peb a/other a/secret a/.rumor-manifest c/other, b/t.peb a/other"
     })
     void selectsTheAffectingKeys(String changed, String affected) {

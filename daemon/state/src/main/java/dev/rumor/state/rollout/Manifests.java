@@ -14,7 +14,7 @@ public final class Manifests {
     public static BitSet accompanying(List<String> keys) {
         BitSet manifests = new BitSet();
         for (int k = 0; k < keys.size(); k++) {
-            manifests.set(k, keys.get(k).endsWith(".rumor-manifest"));
+            manifests.set(k, keys.get(k).endsWith("/.rumor-manifest"));
         }
         return manifests.cardinality() < keys.size() ? manifests : new BitSet();
     }

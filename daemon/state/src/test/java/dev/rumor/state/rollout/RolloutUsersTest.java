@@ -110,7 +110,7 @@ class RolloutUsersTest {
 
     private RolloutRequest signed(String value) {
         return new RolloutRequest(
-                List.of(put(".rumor-manifest", "new"), put("k", value)),
+                List.of(put("b/.rumor-manifest", "new"), put("k", value)),
                 List.of("1", "all"),
                 Duration.ZERO,
                 0,
@@ -122,7 +122,7 @@ class RolloutUsersTest {
 
     @Test
     void aSilentMemberBlocksAManifestOnlyIfItIsTheOnlyChange() {
-        starter.write(put(".rumor-manifest", "old"));
+        starter.write(put("b/.rumor-manifest", "old"));
         uses.replaceAll((name, both) -> List.of(Use.NONE, both.getLast()));
         uses.remove("a");
         assertThat(starter.engine().preview(signed("old")).refusal()).asString().contains("a did not answer");
