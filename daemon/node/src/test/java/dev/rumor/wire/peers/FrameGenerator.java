@@ -199,7 +199,10 @@ public final class FrameGenerator {
             case 2 -> repeat(message, field, at, count);
             default -> {
                 if (count > 0 && isMessage(field)) {
-                    changeField(message.getRepeatedFieldBuilder(field, at));
+                    // A map has no builders for its entries.
+                    Message.Builder item = ((Message) message.getRepeatedField(field, at)).toBuilder();
+                    changeField(item);
+                    message.setRepeatedField(field, at, item.build());
                 } else if (count > 0) {
                     message.setRepeatedField(field, at, value(field));
                 }
