@@ -765,7 +765,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- `mvn verify -Pslow` runs the tests that `mvn verify` omits, and no others. See docs/testing.md. -->
+      <!-- `mvn verify -Pslow` runs the tests that `mvn verify` omits, and no others. See docs/internals/testing.md. -->
       <id>slow</id>
       <modules>
         <module>compatibility/spring</module>
@@ -805,7 +805,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the tests that need the builds of earlier releases. See docs/testing.md. -->
+      <!-- Adds the tests that need the builds of earlier releases. See docs/internals/testing.md. -->
       <id>compatibility</id>
       <modules>
         <module>compatibility</module>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Builds the earlier releases, and runs the tests of the module daemon that need them. See docs/testing.md.
+<!-- Builds the earlier releases, and runs the tests of the module daemon that need them. See docs/internals/testing.md.
 
      The module has no Maven dependency on the module daemon, so that it runs after `mvn verify` without building and
      testing the other modules again:

@@ -6,7 +6,7 @@
 #   docker-compose -f deploy/compose.yaml run --rm admin access list
 #   docker-compose -f deploy/compose.yaml down --volumes
 #
-# docs/docker.md lists the variables for images and ports.
+# docs/guides/docker.md lists the variables for images and ports.
 
 services:
   # Creates the secret, the access file and the token for Prometheus at the first start.

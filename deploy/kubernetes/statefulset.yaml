@@ -126,7 +126,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
-        # docs/kubernetes.md explains how to create this secret.
+        # docs/guides/kubernetes.md explains how to create this secret.
         - name: credentials
           secret:
             secretName: rumor

@@ -157,7 +157,7 @@ spec:
           emptyDir:
             sizeLimit: 64Mi
         {{- if not .Values.insecure }}
-        # docs/kubernetes.md explains how to create this secret.
+        # docs/guides/kubernetes.md explains how to create this secret.
         - name: credentials
           secret:
             secretName: {{ .Values.secretName | quote }}

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Compiles and runs the complete programs in `docs/java.md`. The block after each program is its output.
+/// Compiles and runs the complete programs in `docs/reference/java.md`. The block after each program is its output.
 class JavaProgramsTest {
 
-    private static final DocumentationPage PAGE = DocumentationPage.read("docs/java.md");
+    private static final DocumentationPage PAGE = DocumentationPage.read("docs/reference/java.md");
 
     @TempDir
     private Path directory;

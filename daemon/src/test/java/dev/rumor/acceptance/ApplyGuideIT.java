@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs the jobs of `docs/apply.md` with nginx and HAProxy.
+/// Runs the jobs of `docs/guides/apply.md` with nginx and HAProxy.
 @NullMarked
 @Tag("slow")
 class ApplyGuideIT {

@@ -31,7 +31,7 @@ class DocumentationIT {
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
                 .filter(page -> !page.name().equals(README) && !page.name().equals(ProductionIT.PAGE))
-                .filter(page -> page.name().matches("docs/(" + PAGES + ")\\.md") || PAGES.isEmpty())
+                .filter(page -> page.name().matches("docs/\\w+/(" + PAGES + ")\\.md") || PAGES.isEmpty())
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
     }

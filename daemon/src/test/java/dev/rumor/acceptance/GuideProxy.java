@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// nginx or HAProxy with its job and its template from `docs/apply.md`. Only paths, ports and `systemctl` differ.
+/// nginx or HAProxy with its job and its template from `docs/guides/apply.md`. Only paths, ports and `systemctl` differ.
 @NullMarked
 final class GuideProxy implements AutoCloseable {
 
-    static final DocumentationPage PAGE = DocumentationPage.read("docs/apply.md");
+    static final DocumentationPage PAGE = DocumentationPage.read("docs/guides/apply.md");
 
     /// Like the units of Debian, a reload only sends a signal.
     private static final String SYSTEMCTL = """

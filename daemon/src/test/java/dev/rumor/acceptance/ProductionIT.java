@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ProductionIT {
 
-    static final String PAGE = "docs/production.md";
+    static final String PAGE = "docs/guides/production.md";
 
     private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
@@ -60,7 +60,7 @@ class ProductionIT {
         for (String name : List.of("n1", "n2", "n3", "n4", "ops")) {
             hosts.put(name, network.add(name, "ip address add 10.0.0." + (hosts.size() + 1) + "/24 dev lan0"));
             profiles.put(name, PROFILE);
-            for (String page : List.of("http", "deploy", "feature-flags")) {
+            for (String page : List.of("reference/http", "guides/deploy", "guides/feature-flags")) {
                 DocumentationIT.saveFiles(DocumentationPage.read("docs/" + page + ".md"), directory.resolve(name));
             }
         }

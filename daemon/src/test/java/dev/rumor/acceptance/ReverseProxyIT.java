@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the programs and the nginx configuration of `docs/http.md`. Only the ports differ from the page.
+/// Runs the programs and the nginx configuration of `docs/reference/http.md`. Only the ports differ from the page.
 @Tag("slow")
 @Tag("browser")
 class ReverseProxyIT {
 
-    private static final DocumentationPage PAGE = DocumentationPage.read("docs/http.md");
+    private static final DocumentationPage PAGE = DocumentationPage.read("docs/reference/http.md");
 
     private static final String PLAIN_SERVER = """
         server {

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Registers two web servers as in `docs/service-discovery.md`, and gives them to nginx with `rumor watch --service`.
+/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with `rumor watch --service`.
 @Tag("slow")
 class ServiceDiscoveryIT {
 
-    private static final DocumentationPage PAGE = DocumentationPage.read("docs/service-discovery.md");
+    private static final DocumentationPage PAGE = DocumentationPage.read("docs/guides/service-discovery.md");
     private static final String REGISTER =
             PAGE.blocks("sh").findFirst().orElseThrow().text();
 

@@ -31,7 +31,7 @@ class DocumentationTest {
     private static final Stdio SILENT =
             Stdio.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 
-    private static final Set<String> UPGRADE_PAGES = Set.of("docs/upgrading.md", "docs/release-0.1.md");
+    private static final Set<String> UPGRADE_PAGES = Set.of("docs/guides/upgrading.md", "docs/reference/release-0.1.md");
 
     /// Matches "release 0.2" and "members of 0.3", but neither "0.2 ms" nor a complete version such as "0.4.0".
     private static final Pattern RELEASE = Pattern.compile(
@@ -109,7 +109,7 @@ class DocumentationTest {
 
     @Test
     void theReferenceContainsAllCommands() {
-        String reference = Checkout.read("docs/commands.md");
+        String reference = Checkout.read("docs/reference/commands.md");
         assertThat(RumorCommand.commandLine(SILENT, Map.of()).getSubcommands().values())
                 .filteredOn(each -> !each.getCommandSpec().usageMessage().hidden())
                 .extracting(CommandLine::getCommandName)
@@ -120,7 +120,7 @@ class DocumentationTest {
     @Test
     void allClassesInTheArchitecturePageExist() throws IOException {
         Set<String> named = Pattern.compile("`([A-Z][a-z]\\w+)`")
-                .matcher(Checkout.read("docs/architecture.md"))
+                .matcher(Checkout.read("docs/internals/architecture.md"))
                 .results()
                 .map(found -> found.group(1) + ".java")
                 .collect(Collectors.toSet());

@@ -61,7 +61,7 @@ class MaelstromCommandsTest {
     private static List<String> documentedCommands() throws IOException {
         Path root = Path.of("..");
         List<String> commands = new ArrayList<>();
-        for (Path folder : List.of(root, root.resolve("docs"))) {
+        for (Path folder : List.of(root, root.resolve("docs/internals"), root.resolve("docs/reference"))) {
             if (Files.exists(folder)) {
                 try (Stream<Path> files = Files.list(folder)) {
                     for (Path page : files.filter(each -> each.toString().endsWith(".md"))

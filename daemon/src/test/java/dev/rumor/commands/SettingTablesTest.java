@@ -36,8 +36,8 @@ class SettingTablesTest {
 
     private static Stream<Arguments> pages() {
         return Stream.of(
-                arguments("docs/configuration.md", ProgramSettings.GROUPS),
-                arguments("docs/simulation.md", SimulateCommand.GROUPS));
+                arguments("docs/reference/configuration.md", ProgramSettings.GROUPS),
+                arguments("docs/guides/simulation.md", SimulateCommand.GROUPS));
     }
 
     @ParameterizedTest

@@ -148,7 +148,7 @@ class ChartDiscoveryIT {
                 .getFirst()
                 .getTargetPort()
                 .getIntVal();
-        String block = DocumentationPage.read("docs/kubernetes.md")
+        String block = DocumentationPage.read("docs/guides/kubernetes.md")
                 .blocks("text")
                 .findFirst()
                 .orElseThrow()

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Starts `deploy/compose.yaml` as described in docs/docker.md: five daemons, and Prometheus with the alerts.
+/// Starts `deploy/compose.yaml` as described in docs/guides/docker.md: five daemons, and Prometheus with the alerts.
 /// Runs all queries of the Grafana dashboards while clients broadcast and one daemon is stopped.
 @ExtendWith({Docker.class, RumorImage.Builder.class, OneClusterAtATime.class})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -130,7 +130,7 @@ class SystemdServiceIT {
     }
 
     private void runDocumented(String content) {
-        DocumentationPage.read("docs/systemd.md")
+        DocumentationPage.read("docs/guides/systemd.md")
                 .blocks("sh")
                 .filter(block -> block.text().contains(content))
                 .forEach(block -> sh("set -e\n" + block.text().replace("sudo ", "")));

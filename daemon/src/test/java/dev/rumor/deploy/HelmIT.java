@@ -208,7 +208,7 @@ class HelmIT {
 
     /// Runs a block of the guide, without the lines that need Kubernetes.
     private void runDocumented(String content) {
-        DocumentationPage.read("docs/kubernetes.md")
+        DocumentationPage.read("docs/guides/kubernetes.md")
                 .blocks("sh")
                 .filter(block -> block.text().contains(content))
                 .forEach(block -> shell(block.text().replaceAll("(?m)^(kubectl|helm) .*", "")));

@@ -41,7 +41,7 @@ class KubernetesTest {
     @Test
     void theNetworkPolicyInTheDocumentationIsValid() {
         Stream<DocumentationPage.Block> examples =
-                DocumentationPage.read("docs/kubernetes.md").blocks("yaml");
+                DocumentationPage.read("docs/guides/kubernetes.md").blocks("yaml");
         assertThat(examples.map(each -> KubernetesManifests.parse(each.text())))
                 .singleElement()
                 .isInstanceOf(NetworkPolicy.class)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Uses the files of the `openssl` commands in `docs/security.md` in a daemon, the Java client and Python.
+/// Uses the files of the `openssl` commands in `docs/guides/security.md` in a daemon, the Java client and Python.
 @Tag("slow")
 class OpensslIT {
 
@@ -43,7 +43,7 @@ class OpensslIT {
             print(error.verify_message)
         """;
 
-    private final List<String> commands = DocumentationPage.read("docs/security.md")
+    private final List<String> commands = DocumentationPage.read("docs/guides/security.md")
             .blocks("sh")
             .flatMap(each -> each.text().replace("\\\n", "").lines())
             .filter(each -> each.startsWith("openssl req"))

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real programs ask one node, while the services change on another. They use the configurations of docs/dns.md.
+/// Real programs ask one node, while the services change on another. They use the configurations of docs/guides/dns.md.
 @Tag("slow")
 class DnsClientsIT {
 
@@ -214,7 +214,7 @@ class DnsClientsIT {
     }
 
     private static String example(String firstWords) {
-        String page = Checkout.read("docs/dns.md");
+        String page = Checkout.read("docs/guides/dns.md");
         int start = page.indexOf(firstWords);
         return page.substring(start, page.indexOf("```", start)).replace("8600", String.valueOf(port));
     }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The section "Public API" of `docs/java.md` agrees with the code, and with the types that [JavaApiIT] compares.
+/// The section "Public API" of `docs/reference/java.md` agrees with the code, and with the types that [JavaApiIT] compares.
 ///
 /// `module-info` cannot express this API: public and internal types share packages, and their names must not
 /// change.
@@ -37,7 +37,7 @@ class PublicApiTest {
     private static final Pattern FOREIGN_API = Pattern.compile("(java|io\\.micrometer)\\..*");
 
     private static final String SECTION =
-            Checkout.read("docs/java.md").split("\n## Public API\n")[1].split("\n## ")[0];
+            Checkout.read("docs/reference/java.md").split("\n## Public API\n")[1].split("\n## ")[0];
 
     private static final Set<Class<?>> PUBLIC_TYPES = find("(?<=`)dev\\.rumor\\.[\\w.*]+", SECTION)
             .flatMap(PublicApiTest::resolve)
@@ -80,7 +80,7 @@ class PublicApiTest {
                 .map(PublicApiTest::name)
                 .collect(Collectors.toSet());
         assertThat(found)
-                .as("methods with internal types; docs/java.md must list them")
+                .as("methods with internal types; docs/reference/java.md must list them")
                 .containsExactlyInAnyOrderElementsOf(INTERNAL_METHODS);
     }
 

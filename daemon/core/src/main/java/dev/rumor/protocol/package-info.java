@@ -45,5 +45,5 @@
 /// | `ReceiptPolicy` of a tree | `ReceiptsByCheckpoint` | `ReceiptsByLog` |
 /// | `ComparisonPolicy` of a tree | `ComparisonBySummary` | `ComparisonByList` |
 ///
-/// This package is internal and can change in any release, except for the types in `docs/java.md`.
+/// This package is internal and can change in any release, except for the types in `docs/reference/java.md`.
 package dev.rumor.protocol;

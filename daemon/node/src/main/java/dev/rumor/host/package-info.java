@@ -5,5 +5,5 @@
 /// stored them. [dev.rumor.host.records.Subscriptions] opens a [dev.rumor.host.records.LogReader] for each client that
 /// reads records. Requests read the state of the node through [dev.rumor.host.NodeView].
 ///
-/// This package is internal and can change in any release, except for the types in `docs/java.md`.
+/// This package is internal and can change in any release, except for the types in `docs/reference/java.md`.
 package dev.rumor.host;

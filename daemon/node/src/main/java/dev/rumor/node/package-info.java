@@ -1,4 +1,4 @@
 /// A node that runs inside a Java program. [Rumor] starts it, and [NodeSettings] defines its settings.
 ///
-/// This package is internal and can change in any release, except for the types in `docs/java.md`.
+/// This package is internal and can change in any release, except for the types in `docs/reference/java.md`.
 package dev.rumor.node;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The definition of a setting. The option in `--help`, the environment variable, the key in a file, the
-/// validation, the error message and the row in `docs/configuration.md` are generated from it.
+/// validation, the error message and the row in `docs/reference/configuration.md` are generated from it.
 ///
 /// The definitions are created at each start of the program, so they store ranges and defaults as text and parse
 /// them only when the setting is read.

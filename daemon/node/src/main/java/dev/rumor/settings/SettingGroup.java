@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Settings that belong together. Each group is a table in `docs/configuration.md`.
+/// Settings that belong together. Each group is a table in `docs/reference/configuration.md`.
 public final class SettingGroup {
 
     private final String title;

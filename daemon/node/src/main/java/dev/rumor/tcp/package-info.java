@@ -13,5 +13,5 @@
 /// A node and the connections of its peers belong to one event loop, so they need no locks. Clients, TLS handshakes,
 /// name lookups and disk access run on other threads.
 ///
-/// This package is internal and can change in any release, except for the types in `docs/java.md`.
+/// This package is internal and can change in any release, except for the types in `docs/reference/java.md`.
 package dev.rumor.tcp;

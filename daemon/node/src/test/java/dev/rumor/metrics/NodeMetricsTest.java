@@ -270,7 +270,7 @@ class NodeMetricsTest {
     @Test
     void everyMetricInTheDocumentationExists() throws IOException {
         List<String> documented = Pattern.compile("`(rumor_[a-z_]+)")
-                .matcher(Files.readString(Path.of("../../docs/monitoring.md")))
+                .matcher(Files.readString(Path.of("../../docs/guides/monitoring.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -3,7 +3,7 @@ package dev.rumor.simulation;
 import org.jspecify.annotations.NullMarked;
 
 /// The cases in which a check accepts a result that breaks a guarantee, because a fault explains it. The table in
-/// docs/testing.md describes each one.
+/// docs/internals/testing.md describes each one.
 @NullMarked
 public enum Exemption {
     // --- records

@@ -9,7 +9,7 @@ import dev.rumor.http.HttpError;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests for the fuzzer Jazzer, see docs/testing.md. In a normal build, each test uses only recorded input.
+/// Tests for the fuzzer Jazzer, see docs/internals/testing.md. In a normal build, each test uses only recorded input.
 class FilterFuzzTest {
 
     @MethodSource("filters")

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Prints the tables of keys over HTTP and of services for docs/performance.md.
+/// Prints the tables of keys over HTTP and of services for docs/reference/performance.md.
 @Command(
         name = "consul",
         description = "Compare keys or services with Consul and bare Netty. Fails if a target is missed.")

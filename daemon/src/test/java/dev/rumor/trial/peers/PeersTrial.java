@@ -32,7 +32,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// Measures all systems in turn, so that a change in the speed of the machine affects all of them. Prints the tables of
-/// docs/performance.md.
+/// docs/reference/performance.md.
 @Command(name = "peers", description = "Compare Rumor with JGroups, NATS and bare Netty.")
 public final class PeersTrial implements Callable<Integer> {
     private static final int RATE = 100;

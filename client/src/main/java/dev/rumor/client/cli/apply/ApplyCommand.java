@@ -42,7 +42,7 @@ public final class ApplyCommand implements Callable<Integer> {
         "",
         "Each key becomes a file, later sources override earlier ones, and *.peb are templates. If a command fails, "
                 + "the previous files return, and a deployment stops. On SIGHUP, apply reads the jobs again. "
-                + "docs/apply.md adds confirm, signatures and secrets.",
+                + "docs/guides/apply.md adds confirm, signatures and secrets.",
         ""
     };
 

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// The settings of one job, see `docs/jobs.md`. Equal jobs do the same.
+/// The settings of one job, see `docs/reference/jobs.md`. Equal jobs do the same.
 ///
 /// @param patterns select the names that become files
 /// @param localFiles by the name of the file

@@ -1,5 +1,5 @@
 /// With security, removes all statements about other members that have no proof, before the other components see a
-/// message. See `docs/threat-model.md`.
+/// message. See `docs/reference/threat-model.md`.
 ///
 /// | Class | Task |
 /// |---|---|

@@ -1,4 +1,4 @@
-/// The deprecated names of release 0.1 in a node, see `docs/release-0.1.md`.
+/// The deprecated names of release 0.1 in a node, see `docs/reference/release-0.1.md`.
 ///
 /// This package is internal and can change in any release.
 @NullMarked

@@ -186,7 +186,7 @@ final class ReferenceModel {
 
     /// A node continues its log after this gap. The two ends can belong to different copies of a directory. No
     /// member can detect this, because the hashes between the ends were trimmed or lost. Up to the gap, each
-    /// member then keeps the records of only one copy (see docs/storage.md).
+    /// member then keeps the records of only one copy (see docs/internals/storage.md).
     void addGap(Gap gap) {
         BitSet different = new BitSet();
         forEachRun(Position.START, gap.after(), run -> different.set(run.index));

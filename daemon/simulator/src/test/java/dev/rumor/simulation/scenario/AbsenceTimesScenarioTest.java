@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/// The times in `docs/liveness.md`, apart from those of [PowerLossScenarioTest].
+/// The times in `docs/internals/liveness.md`, apart from those of [PowerLossScenarioTest].
 class AbsenceTimesScenarioTest {
 
     @Test

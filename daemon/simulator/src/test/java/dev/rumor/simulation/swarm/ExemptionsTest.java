@@ -19,7 +19,7 @@ class ExemptionsTest {
 
     @Test
     void theDocumentationListsExactlyTheExemptionsOfTheCode() throws IOException {
-        String section = Files.readString(Path.of("../../docs/testing.md"))
+        String section = Files.readString(Path.of("../../docs/internals/testing.md"))
                 .split("### Exemptions")[1]
                 .split("\n#")[0];
 
