@@ -88,6 +88,7 @@ final class GossipEncoder {
             case Message.Hello hello -> throw notSupported(hello);
             case Message.Refusal refusal -> throw notSupported(refusal);
             case Message.Heartbeat heartbeat -> throw notSupported(heartbeat);
+            case Message.ReportIds ids -> throw notSupported(ids);
             case Message.Reports reports -> throw notSupported(reports);
             case Message.Attach _,
                     Message.Subscribe _,

@@ -71,6 +71,7 @@ class GossipCodecTest {
             Message.Summary.class,
             Message.Heartbeat.class,
             Message.Reports.class,
+            Message.ReportIds.class,
             Message.StateSync.class);
 
     private static Run run(Operation... operations) {

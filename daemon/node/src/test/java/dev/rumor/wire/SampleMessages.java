@@ -83,6 +83,7 @@ public final class SampleMessages {
                     List.of(new Message.Countdown(new Origin("db", 3), 1_750)),
                     List.of(new Origin("db", 3)),
                     List.of(-5L, 8L)),
+            new Message.ReportIds(Message.ReportIds.Purpose.REQUEST, List.of(-5L, 8L)),
             new Message.Subscribe(List.of(new Message.Wanted(ORIGIN, LATE)), true),
             new Message.InTransit(),
             new Message.Claim(

@@ -18,6 +18,9 @@ public record Report(
 
     public static final int MAX_CONTACTS = 1_024;
 
+    /// Versions follow the clock, so these are the versions of one minute.
+    private static final int COVERED_VERSIONS = 60_000;
+
     public enum Phase {
         RUNNING,
         /// The process stops, but the applications on its host continue.
@@ -79,6 +82,22 @@ public record Report(
                     + each.roundTripMicros);
         }
         return text.append(health.statement()).toString();
+    }
+
+    /// Names this report in offers and requests: the hash of the origin, followed by the lower half of the version.
+    public long id() {
+        return (long) origin.hashCode() << Integer.SIZE | Integer.toUnsignedLong((int) version);
+    }
+
+    public static int originHashOf(long id) {
+        return (int) (id >>> Integer.SIZE);
+    }
+
+    /// Whether the id names this report, or one that it has just replaced. The answer can be wrong if two origins have
+    /// the same hash. The comparison of all [#versionHash] values then finds the difference.
+    public boolean covers(long id) {
+        return originHashOf(id) == origin.hashCode()
+                && Integer.compareUnsigned((int) version - (int) id, COVERED_VERSIONS) < 0;
     }
 
     public long versionHash() {

@@ -117,6 +117,11 @@ public final class Link implements Peer, Context.Recipient {
         return isFull;
     }
 
+    @Override
+    public boolean isTreeEdge() {
+        return route.isTreeEdge();
+    }
+
     // --- identity
 
     @Override

@@ -46,10 +46,11 @@ final class FailedContacts {
         failures.put(contact.member(), new Failure(contact, clock.now()));
     }
 
-    /// Returns whether the report has named this member as lost or broken.
-    boolean heard(Origin member) {
+    /// Returns for how long the report has named this member as lost or broken, or -1.
+    long heard(Origin member) {
         failingSince.remove(member);
-        return failures.remove(member) != null;
+        Failure failure = failures.remove(member);
+        return failure == null ? -1 : clock.now() - failure.since;
     }
 
     /// Returns whether the contacts have changed.

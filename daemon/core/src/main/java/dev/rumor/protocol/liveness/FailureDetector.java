@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
@@ -34,6 +35,9 @@ public final class FailureDetector {
     /// A round trip that has fallen by less is not worth a report.
     private static final int MIN_CORRECTION_MICROS = 2_000;
 
+    /// After a partition, about as many links are reported at once as this number of members have.
+    private static final int JOINING_MEMBERS = 8;
+
     private final Origin self;
     private final Clock clock;
     private final Timing timing;
@@ -45,10 +49,12 @@ public final class FailureDetector {
     private final Overload overload;
     private final Watches watches;
     private final Probes probes;
+    private final ReportSender sender;
     private final ReportExchange reports;
     private final Inquiries inquiries;
     private final FailedContacts failures;
     private final Challenges challenges;
+    
 
     /// The peers whose watches have gone up since the last [#run].
     private final List<Peer> newNeighbours = new ArrayList<>();
@@ -56,6 +62,7 @@ public final class FailureDetector {
     private Report.Phase phase = Report.Phase.RUNNING;
     private HealthNotice health = HealthNotice.NONE;
     private boolean hasViewOfPeer;
+    private boolean wasInformed;
     private List<List<Origin>> candidates = List.of();
     private int listVersion = -1;
     private int verdictsVersion = -1;
@@ -100,8 +107,9 @@ public final class FailureDetector {
         this.watches = new Watches(clock, timing, network, graph, roster, overload, new WatchListener());
         this.probes = new Probes(clock, timing, network, graph, watches);
         this.schedule = new ReportSchedule(clock, timing, overload, watches);
-        this.reports = new ReportExchange(self, clock, timing, network, graph, random);
-        this.inquiries = new Inquiries(clock, timing, network, graph, watches, reports);
+        this.sender = new ReportSender(self, clock, timing, network, graph, watches);
+        this.reports = new ReportExchange(self, clock, timing, network, graph, sender, random);
+        this.inquiries = new Inquiries(clock, timing, network, graph, watches, sender);
         this.challenges = new Challenges(clock, timing, graph);
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
         nextRound = beatAfter(clock.now());
@@ -122,11 +130,22 @@ public final class FailureDetector {
         @Override
         public void wentUp(Watch watch, Peer peer) {
             graph.setNeighbour(watch.member, true);
-            boolean wasLost = failures.heard(watch.member);
-            boolean isSpare = !wasLost && watch.isNeighbour() && graph.isReachable(watch.member);
+            long lostNanos = failures.heard(watch.member);
+            boolean wasLost = lostNanos >= 0;
+            boolean hasOtherPath = graph.isReachable(watch.member) || wasLost && !joinsSides(watch.member);
+            boolean isSpare = watch.isNeighbour() && hasOtherPath && (!wasLost || lostNanos >= timing.timeout());
             newNeighbours.add(peer);
-            Need need = wasLost ? Need.CORRECTION : isSpare ? Need.SPARE : Need.NEW_PATH;
+            sender.holders().forget(peer);
+            Need need = isSpare ? Need.SPARE : wasLost ? Need.CORRECTION : Need.NEW_PATH;
             schedule.request(isSpare ? timing.spareLink() : timing.step(), need);
+        }
+
+        /// When a partition ends, most members get a neighbour back. A few of these links are enough to join the two
+        /// sides. Both ends have to report a link, so they choose it by the same hash.
+        private boolean joinsSides(Origin member) {
+            int smallerSide = Math.min(graph.reachable(), roster.memberCount() - graph.reachable());
+            long rank = (Hash.of(self) + Hash.of(member) >>> Integer.SIZE) * smallerSide >> Integer.SIZE;
+            return rank < JOINING_MEMBERS || isOverloaded();
         }
 
         @Override
@@ -214,7 +233,7 @@ public final class FailureDetector {
 
     public void unlinked(Peer peer) {
         watches.unlinked(peer);
-        reports.unlinked(peer);
+        sender.unlinked(peer);
         inquiries.unlinked(peer);
         newNeighbours.remove(peer);
         wake();
@@ -239,15 +258,24 @@ public final class FailureDetector {
             updateGraph();
         }
         if (message.isAnswerRequired()) {
-            reports.answer(peer, message.reports(), verdicts.countdowns());
+            sender.answer(peer, message.reports(), verdicts.countdowns());
         }
         inquiries.received(peer, message.suspects(), message.recent());
         takeView(message.countdowns());
-        long next = Math.min(schedule.alarm(), graph.needsUpdate() ? nextUpdate : Timing.NEVER);
-        due = Math.min(due, Math.max(clock.now(), next));
+        scheduleReports();
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             wake();
         }
+    }
+
+    public void received(Peer peer, Message.ReportIds message) {
+        reports.received(peer, message);
+        scheduleReports();
+    }
+
+    private void scheduleReports() {
+        long next = Math.min(schedule.alarm(), graph.needsUpdate() ? nextUpdate : Timing.NEVER);
+        due = Math.min(due, Math.max(clock.now(), Math.min(next, reports.alarm())));
     }
 
     /// A process that has just started has no evidence, and uses that of its peer. A peer that misses most members
@@ -268,6 +296,7 @@ public final class FailureDetector {
     public void stop(Report.Phase last) {
         phase = last;
         publish();
+        sender.sendLast(self);
         wake();
     }
 
@@ -298,13 +327,13 @@ public final class FailureDetector {
             updateGraph();
         }
         greetNewNeighbours(strangers);
+        reports.run();
         probes.run();
         verdicts.expire(watches.heardUntil());
         long verdictDue = verdicts.alarm();
         long nextVerdict = verdictDue > now ? verdictDue : now + timing.step() / 2;
         due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), nextVerdict));
-        due = Math.min(due, schedule.alarm());
-        due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
+        scheduleReports();
         due = Math.min(due, areCandidatesOutdated() ? Math.max(now, nextCandidates) : Timing.NEVER);
     }
 
@@ -322,12 +351,15 @@ public final class FailureDetector {
         watches.chooseNeighbours(candidates);
     }
 
+    /// A process that has just started also needs the view of its peer, which comes only with the complete reports.
     private void greetNewNeighbours(List<Peer> strangers) {
         for (Peer peer : newNeighbours) {
-            if (strangers.contains(peer)) {
-                reports.compare(peer);
+            if (!strangers.contains(peer)) {
+                sender.sendRecent(peer, List.of());
+            } else if (network.usesOffers() && wasInformed) {
+                sender.compareIds(peer);
             } else {
-                reports.sendRecent(peer, List.of());
+                sender.compare(peer);
             }
         }
         newNeighbours.clear();
@@ -335,14 +367,16 @@ public final class FailureDetector {
 
     private void beat() {
         watches.beatAll();
+        boolean usesOffers = network.usesOffers();
+        wasInformed = wasInformed || usesOffers && isInformed();
         if (phase == Report.Phase.RESUMING && clock.now() >= resumingUntil) {
             phase = Report.Phase.RUNNING;
             schedule.request(timing.step(), Need.NEW_PATH);
         }
         for (Watch watch : watches.all()) {
             Peer peer = watch.peer();
-            if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded())) {
-                reports.compare(peer);
+            if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded(), usesOffers)) {
+                sender.compare(peer);
             }
             if (hasOutdatedRoundTrip(watch)) {
                 schedule.request(timing.broken(), Need.SPARE);
@@ -430,8 +464,8 @@ public final class FailureDetector {
         batchNanos = isBusy ? Math.clamp(2 * batchNanos, shortest, MAX_BATCH_FACTOR * shortest) : shortest;
         nextUpdate = clock.now() + Math.max(batchNanos, isOverloaded() ? timing.overdue() : 0);
         Graph.Changes changes = graph.update();
-        reports.forward(changes.news(), watches.all());
-        changes.news().forEach(report -> takeNotice(report.origin()));
+        sender.forward(changes, batchNanos);
+        changes.news().forEach(vertex -> takeNotice(vertex.origin));
         changes.reached().forEach(this::takeNotice);
         changes.reached().forEach(verdicts::reached);
         changes.lost().forEach(this::suspect);

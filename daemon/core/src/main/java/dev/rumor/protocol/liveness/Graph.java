@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import java.util.ArrayDeque;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.log.Origin;
@@ -20,67 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// An edge exists if both ends report that they hear each other. The edges of this node are its watches that are up.
 final class Graph {
 
-    /// @param news the reports that the neighbours of this node may lack
-    record Changes(List<Origin> reached, List<Origin> lost, List<Report> news) {}
+    /// @param news the vertices whose reports the peers of this node may lack
+    /// @param hasFailure whether a report names a further lost member, or has another phase or health
+    record Changes(List<Origin> reached, List<Origin> lost, List<Vertex> news, boolean hasFailure) {
 
-    private enum Validity {
-        CURRENT,
-        /// The member has been unreachable for some time. Its old edges must not revive other members when it
-        /// returns, so the report counts only after a peer has sent it again.
-        EXPIRED,
-        /// See [Challenges].
-        OVERRULED
-    }
-
-    private static final class Vertex {
-        private final Origin origin;
-
-        /// The vertices are numbered in the order of their creation.
-        private final long number;
-
-        private @Nullable Report report;
-        private Validity validity = Validity.CURRENT;
-        private boolean isReachable;
-
-        /// The previous vertex on a path from this node; null if there is no path. These edges form a spanning tree,
-        /// so a lost edge needs a search only of the branch behind it.
-        private @Nullable Vertex parent;
-
-        /// When the report has arrived, or the reachability has changed.
-        private long changedAt;
-
-        /// The number of the last search that has found this vertex.
-        private int foundBy;
-
-        private Vertex(Origin origin, long number) {
-            this.origin = origin;
-            this.number = number;
-        }
-
-        /// The share of this vertex in [Graph#hash].
-        private long hash() {
-            Report current = current();
-            return isReachable && current != null ? current.versionHash() : 0;
-        }
-
-        private @Nullable Report current() {
-            return validity == Validity.CURRENT ? report : null;
-        }
-
-        private List<Contact> contacts() {
-            Report current = current();
-            return current == null ? List.of() : current.contacts();
-        }
-
-        /// Whether this vertex is the second end of an edge that the other one reports.
-        private boolean confirms(Vertex other) {
-            Report current = current();
-            return current != null && current.phase() != Report.Phase.ENDING && current.hears(other.origin);
-        }
-
-        private boolean hasEnded() {
-            Report current = current();
-            return current != null && current.phase() == Report.Phase.ENDING;
+        /// Otherwise, only links have changed that no path needs at the moment.
+        boolean canChangeAnswers() {
+            return hasFailure || !reached.isEmpty() || !lost.isEmpty();
         }
     }
 
@@ -89,21 +36,19 @@ final class Graph {
 
     private final Clock clock;
     private final Vertex self;
-    private final Map<Origin, Vertex> vertices = new LinkedHashMap<>();
+    private final Vertices vertices = new Vertices();
     private final Set<Vertex> neighbours = new LinkedHashSet<>();
 
     /// The vertices that have a new report or a new watch since the last [#update].
-    private final Set<Vertex> pending = new LinkedHashSet<>();
+    private List<Vertex> pending = new ArrayList<>();
 
     /// The unreachable vertices whose reports have not expired.
-    private final Set<Vertex> detached = new LinkedHashSet<>();
+    private Set<Vertex> detached = new LinkedHashSet<>();
 
-    /// The vertices that can have lost the edge to their parent since the last [#update].
-    private final List<Vertex> endangered = new ArrayList<>();
+    /// The vertices that can have lost the edge to their parent since the last [#update], or can have found one.
+    private List<Vertex> affected = new ArrayList<>();
 
-    private boolean hasLostEdge;
-    private long created;
-    private int searches;
+    private boolean hasFailure;
     private int reachable = 1;
     private int version;
     private int hashVersion = -1;
@@ -120,7 +65,7 @@ final class Graph {
     }
 
     private Vertex vertex(Origin origin) {
-        return vertices.computeIfAbsent(origin, _ -> new Vertex(origin, created++));
+        return vertices.getOrCreate(origin);
     }
 
     // --- changes, which take effect with the next update
@@ -130,8 +75,9 @@ final class Graph {
         if (isNeighbour) {
             neighbours.add(vertex);
             pending.add(vertex);
+            affected.add(vertex);
         } else if (neighbours.remove(vertex)) {
-            endanger(vertex);
+            affected.add(vertex);
         }
     }
 
@@ -141,84 +87,96 @@ final class Graph {
         return vertex == null
                 || vertex.report == null
                 || report.version() > vertex.report.version()
-                || report.version() == vertex.report.version() && vertex.validity == Validity.EXPIRED;
+                || report.version() == vertex.report.version() && vertex.isExpired;
     }
 
     void put(Report report) {
         Vertex vertex = vertex(report.origin());
-        if (vertex.isReachable && vertex != self && removesEdge(report, vertex.contacts())) {
-            endanger(vertex);
-        }
-        replace(vertex, report, Validity.CURRENT);
+        vertex.isFresh = vertex.report == null || vertex.report.version() != report.version();
+        hasFailure = hasFailure || addsFailure(report, vertex.current());
+        vertex.holders = 0;
         vertex.changedAt = clock.now();
+        replace(vertex, report, false);
         pending.add(vertex);
     }
 
-    private static boolean removesEdge(Report report, List<Contact> before) {
-        for (Contact each : before) {
-            if (each.state() == Report.State.HEARD && !report.hears(each.member())) {
+    private static boolean addsFailure(Report report, @Nullable Report before) {
+        if (before == null || before.phase() != report.phase() || !before.health().equals(report.health())) {
+            return true;
+        }
+        for (Contact each : report.contacts()) {
+            if (each.state() != Report.State.HEARD && before.hears(each.member())) {
                 return true;
             }
         }
-        return report.phase() == Report.Phase.ENDING;
+        return false;
     }
 
-    /// Call this before the vertex loses an edge, while its report still names its children.
-    private void endanger(Vertex vertex) {
-        hasLostEdge = true;
+    private void replace(Vertex vertex, @Nullable Report report, boolean isOverruled) {
+        Report before = vertex.current();
+        hashSum -= vertex.hash();
+        vertex.report = report;
+        vertex.isExpired = false;
+        vertex.isOverruled = isOverruled;
+        hashSum += vertex.hash();
         if (vertex != self) {
-            endangered.add(vertex);
-            endangered.addAll(children(vertex));
+            affected.add(vertex);
+            addAffected(before, vertex.current(), vertex);
+            if (reachable < vertices.size()) {
+                addAffected(vertex.current(), before, null);
+            }
         }
     }
 
-    private void replace(Vertex vertex, @Nullable Report report, Validity validity) {
-        hashSum -= vertex.hash();
-        vertex.report = report;
-        vertex.validity = validity;
-        hashSum += vertex.hash();
+    /// Notes the vertices with this parent that only the first report hears.
+    private void addAffected(@Nullable Report report, @Nullable Report other, @Nullable Vertex parent) {
+        for (Contact contact : report == null ? List.<Contact>of() : report.contacts()) {
+            Vertex end = Vertex.confirms(other, contact.member()) ? null : heard(contact);
+            if (end != null && end.parent == parent) {
+                affected.add(end);
+            }
+        }
     }
 
     /// The report was forged, so its version does not count either.
     void discard(Origin origin) {
-        Vertex vertex = vertex(origin);
-        endanger(vertex);
-        replace(vertex, null, vertex.validity);
+        replace(vertex(origin), null, false);
     }
 
     void overrule(Origin origin) {
         Vertex vertex = vertex(origin);
-        endanger(vertex);
-        replace(vertex, vertex.report, Validity.OVERRULED);
+        replace(vertex, vertex.report, true);
     }
 
     boolean needsUpdate() {
-        return hasLostEdge || !pending.isEmpty();
+        return !affected.isEmpty() || !pending.isEmpty();
     }
 
     // --- reachability
 
     Changes update() {
-        Set<Vertex> news = new LinkedHashSet<>();
-        // The last report of a member that has just become unreachable can say why.
-        pending.stream().filter(each -> each.isReachable).forEach(news::add);
-        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        List<Vertex> examined = detachBranches();
-        examined.addAll(attach(examined));
-        if (hasLostEdge) {
-            examined.sort(Comparator.comparingLong(each -> each.number));
-        }
-        examined.forEach(vertex -> setReachable(vertex, vertex.parent != null, changes, news));
-        pending.stream().filter(each -> !each.isReachable).forEach(detached::add);
-        for (Vertex vertex : news) {
-            Report report = vertex.current();
-            if (report != null) {
-                changes.news.add(report);
+        Set<Vertex> news = LinkedHashSet.newLinkedHashSet(pending.size());
+        for (Vertex vertex : pending) {
+            if (vertex.isReachable) {
+                news.add(vertex); // the last report of a member that has just become unreachable can say why
             }
         }
-        pending.clear();
-        endangered.clear();
-        hasLostEdge = false;
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), hasFailure);
+        hasFailure = false;
+        affected.addAll(detachBranches());
+        affected.addAll(attach());
+        affected.forEach(vertex -> setReachable(vertex, vertex.parent != null, changes, news));
+        for (Vertex vertex : pending) {
+            if (!vertex.isReachable) {
+                detached.add(vertex);
+            }
+        }
+        changes.news.addAll(news);
+        changes.news.removeIf(each -> each.current() == null);
+        // A cleared collection would keep the memory of its largest size.
+        pending = new ArrayList<>();
+        affected = new ArrayList<>();
+        detached = detached.isEmpty() ? new LinkedHashSet<>() : detached;
         version++;
         return changes;
     }
@@ -238,6 +196,7 @@ final class Graph {
             detached.remove(vertex);
         } else {
             changes.lost.add(vertex.origin);
+            vertex.holders = 0; // their copies expire
             detached.add(vertex);
         }
     }
@@ -245,57 +204,58 @@ final class Graph {
     /// Takes the vertices out of the spanning tree whose paths in it have lost an edge, and returns them.
     private List<Vertex> detachBranches() {
         List<Vertex> branches = new ArrayList<>();
-        for (Vertex vertex : endangered) {
-            if (vertex.parent != null && !hasEdge(vertex.parent, vertex)) {
+        for (Vertex vertex : affected) {
+            if (vertex != self && vertex.parent != null && !hasEdge(vertex.parent, vertex)) {
                 vertex.parent = null;
                 branches.add(vertex);
             }
         }
         for (int k = 0; k < branches.size(); k++) {
-            for (Vertex child : children(branches.get(k))) {
-                child.parent = null;
-                branches.add(child);
+            for (Vertex child : heardBy(branches.get(k))) {
+                if (child.parent == branches.get(k)) {
+                    child.parent = null;
+                    branches.add(child);
+                }
             }
         }
         return branches;
     }
 
-    private List<Vertex> children(Vertex parent) {
-        List<Vertex> children = new ArrayList<>();
-        for (Contact contact : parent.contacts()) {
-            Vertex other = heard(contact);
-            if (other != null && other != self && other.parent == parent && !children.contains(other)) {
-                children.add(other);
+    private List<Vertex> heardBy(Vertex vertex) {
+        List<Vertex> heard = new ArrayList<>(vertex.contacts().size());
+        for (Contact contact : vertex.contacts()) {
+            if (heard(contact) instanceof Vertex other) {
+                heard.add(other);
             }
         }
-        return children;
+        return heard;
     }
 
     private boolean hasEdge(Vertex from, Vertex to) {
         return from == self ? neighbours.contains(to) && !to.hasEnded() : from.confirms(to) && to.confirms(from);
     }
 
-    /// Attaches these branches and the changed vertices to the spanning tree, if an edge leads to them. Returns
-    /// the vertices that the search has visited.
-    private List<Vertex> attach(List<Vertex> branches) {
-        Map<Vertex, Vertex> parents = new LinkedHashMap<>();
-        for (Collection<Vertex> candidates : List.of(pending, endangered, branches)) {
-            for (Vertex vertex : candidates) {
-                Vertex parent = vertex.parent == null ? findParent(vertex) : vertex.parent;
-                if (parent != null) {
-                    parents.put(vertex, parent);
+    /// Attaches the affected vertices to the spanning tree if an edge leads to them, and all vertices behind them.
+    /// Returns the attached vertices.
+    private List<Vertex> attach() {
+        List<Vertex> attached = new ArrayList<>();
+        for (Vertex vertex : affected) {
+            if (vertex.parent == null && findParent(vertex) instanceof Vertex parent) {
+                vertex.parent = parent;
+                attached.add(vertex);
+            }
+        }
+        for (int k = 0; k < attached.size(); k++) {
+            Vertex from = attached.get(k);
+            for (Contact contact : from.contacts()) {
+                Vertex to = heard(contact);
+                if (to != null && to.parent == null && to.confirms(from)) {
+                    to.parent = from;
+                    attached.add(to);
                 }
             }
         }
-        parents.forEach((vertex, parent) -> vertex.parent = parent);
-        return search(List.copyOf(parents.keySet()), Graph::adopt);
-    }
-
-    /// Returns false if the child is in the spanning tree already.
-    private static boolean adopt(Vertex parent, Vertex child) {
-        boolean isNew = child.parent == null;
-        child.parent = isNew ? parent : child.parent;
-        return isNew;
+        return attached;
     }
 
     private @Nullable Vertex findParent(Vertex vertex) {
@@ -311,36 +271,6 @@ final class Graph {
         return null;
     }
 
-    /// Returns the starts and the vertices that are connected to them, and marks them with the number of this search.
-    private List<Vertex> search(List<Vertex> starts, BiPredicate<Vertex, Vertex> mayUse) {
-        searches++;
-        List<Vertex> found = new ArrayList<>();
-        starts.forEach(each -> add(each, found));
-        for (int k = 0; k < found.size(); k++) {
-            Vertex from = found.get(k);
-            if (from == self) {
-                for (Vertex to : neighbours) {
-                    if (to.foundBy != searches && !to.hasEnded() && mayUse.test(from, to)) {
-                        add(to, found);
-                    }
-                }
-                continue;
-            }
-            for (Contact contact : from.contacts()) {
-                Vertex to = heard(contact);
-                if (to != null && to.foundBy != searches && to.confirms(from) && mayUse.test(from, to)) {
-                    add(to, found);
-                }
-            }
-        }
-        return found;
-    }
-
-    private void add(Vertex vertex, List<Vertex> found) {
-        vertex.foundBy = searches;
-        found.add(vertex);
-    }
-
     private @Nullable Vertex heard(Contact contact) {
         return contact.state() == Report.State.HEARD ? vertices.get(contact.member()) : null;
     }
@@ -348,8 +278,19 @@ final class Graph {
     /// Whether a path leads to this member whose links are all shorter than the direct one.
     boolean hasShorterLinksTo(Origin member) {
         long direct = Rings.distance(self.origin, member);
-        return search(List.of(self), (from, to) -> Rings.distance(from.origin, to.origin) < direct)
-                .contains(vertices.get(member));
+        Set<Vertex> found = new LinkedHashSet<>(List.of(self));
+        ArrayDeque<Vertex> waiting = new ArrayDeque<>(found);
+        Vertex goal = vertices.get(member);
+        while (!waiting.isEmpty() && !found.contains(goal)) {
+            Vertex from = waiting.remove();
+            for (Vertex to : from == self ? neighbours : heardBy(from)) {
+                if (!found.contains(to) && hasEdge(from, to) && Rings.distance(from.origin, to.origin) < direct) {
+                    found.add(to);
+                    waiting.add(to);
+                }
+            }
+        }
+        return found.contains(goal);
     }
 
     /// @param isAvoided a step to such a member is longer than any path without one
@@ -376,12 +317,13 @@ final class Graph {
 
     /// Lets the reports expire that have been unreachable since this time. Only a member keeps its version.
     void expire(long before, Roster roster) {
+        Set<Vertex> changed = new LinkedHashSet<>(detached.isEmpty() ? List.of() : affected);
         detached.removeIf(vertex -> {
-            boolean isOld = vertex.changedAt < before && !pending.contains(vertex) && !neighbours.contains(vertex);
+            boolean isOld = vertex.changedAt < before && !changed.contains(vertex) && !neighbours.contains(vertex);
             if (isOld && !roster.isMember(vertex.origin)) {
-                vertices.remove(vertex.origin);
-            } else if (isOld && vertex.validity == Validity.CURRENT) {
-                vertex.validity = Validity.EXPIRED;
+                vertices.remove(vertex);
+            } else if (isOld) {
+                vertex.isExpired = !vertex.isOverruled;
             }
             return isOld;
         });
@@ -390,9 +332,7 @@ final class Graph {
     /// Lets [#expire] examine the origins that are no longer members.
     void membersChanged(Roster roster) {
         if (reachable < vertices.size()) {
-            vertices.values().stream()
-                    .filter(each -> !each.isReachable && !roster.isMember(each.origin))
-                    .forEach(detached::add);
+            detached.addAll(vertices.matching(each -> !each.isReachable && !roster.isMember(each.origin)));
         }
     }
 
@@ -401,6 +341,11 @@ final class Graph {
     boolean isReachable(Origin origin) {
         Vertex vertex = vertices.get(origin);
         return vertex != null && vertex.isReachable;
+    }
+
+    boolean hearsUnreachable(Vertex vertex) {
+        return vertex.contacts().stream()
+                .anyMatch(each -> each.state() == Report.State.HEARD && !isReachable(each.member()));
     }
 
     /// The number of reachable nodes, including this one.
@@ -432,14 +377,26 @@ final class Graph {
     }
 
     List<Report> reportsSince(long time) {
-        List<Report> reports = new ArrayList<>();
-        for (Vertex vertex : vertices.values()) {
-            Report report = vertex.current();
-            if (vertex.isReachable && report != null && vertex.changedAt >= time) {
+        return reportsOf(changedSince(time));
+    }
+
+    /// The reachable vertices that have got their report or their path since this time.
+    List<Vertex> changedSince(long time) {
+        return vertices.matching(each -> each.changedAt >= time && each.isReachable && each.current() != null);
+    }
+
+    static List<Report> reportsOf(List<Vertex> some) {
+        List<Report> reports = new ArrayList<>(some.size());
+        for (Vertex vertex : some) {
+            if (vertex.current() instanceof Report report) {
                 reports.add(report);
             }
         }
         return reports;
+    }
+
+    Vertices vertices() {
+        return vertices;
     }
 
     long hash() {

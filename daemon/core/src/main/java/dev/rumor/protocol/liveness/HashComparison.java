@@ -8,6 +8,7 @@ final class HashComparison {
     private static final int MAX_PATIENCE = 64;
 
     private static final int PATIENCE_IN_OVERLOAD = 16;
+    private static final int PATIENCE_WITH_OFFERS = 6;
 
     private long peerHash;
     private boolean hasPeerHash;
@@ -23,7 +24,8 @@ final class HashComparison {
     /// Call this once per heartbeat. Returns whether the two nodes have to compare their reports.
     ///
     /// @param isOverloaded whether reports can wait for seconds on their way
-    boolean compare(long ownHash, boolean isOverloaded) {
+    /// @param usesOffers whether an offer can still bring a lost report
+    boolean compare(long ownHash, boolean isOverloaded, boolean usesOffers) {
         if (!hasPeerHash) {
             return false;
         }
@@ -32,7 +34,8 @@ final class HashComparison {
         repetitions = difference == lastDifference ? repetitions + 1 : 1;
         patience = difference == lastDifference ? patience : 2;
         lastDifference = difference;
-        if (difference == 0 || repetitions < Math.max(patience, isOverloaded ? PATIENCE_IN_OVERLOAD : 0)) {
+        int least = isOverloaded ? PATIENCE_IN_OVERLOAD : usesOffers ? PATIENCE_WITH_OFFERS : 0;
+        if (difference == 0 || repetitions < Math.max(patience, least)) {
             return false;
         }
         repetitions = 0;

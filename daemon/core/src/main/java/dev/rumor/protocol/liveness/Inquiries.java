@@ -23,6 +23,9 @@ final class Inquiries {
     /// Enough for a mesh in which one half misses the other half.
     private static final int MAX_OPEN = 1_024;
 
+    /// In a tree, a partition has thousands of suspects. A peer that shares the first ones sends inquiries itself.
+    private static final int MAX_NAMED = 4;
+
     /// @param wasReachable whether this node reached the suspect when the peer asked
     private record Question(Peer peer, Origin suspect, boolean wasReachable) {}
 
@@ -31,12 +34,12 @@ final class Inquiries {
     private final Network network;
     private final Graph graph;
     private final Watches watches;
-    private final ReportExchange reports;
+    private final ReportSender reports;
 
     /// The questions of peers without a watch, which get no reports otherwise, and when each one ends.
     private final Map<Question, Long> open = new LinkedHashMap<>();
 
-    Inquiries(Clock clock, Timing timing, Network network, Graph graph, Watches watches, ReportExchange reports) {
+    Inquiries(Clock clock, Timing timing, Network network, Graph graph, Watches watches, ReportSender reports) {
         this.clock = clock;
         this.timing = timing;
         this.network = network;
@@ -55,11 +58,7 @@ final class Inquiries {
             return;
         }
         if (recent.getFirst() != graph.hash()) {
-            reports.sendRecent(peer, new LinkedHashSet<>(recent));
-            List<Long> own = hashes();
-            if (!suspects.isEmpty() && !new LinkedHashSet<>(own).containsAll(recent.subList(1, recent.size()))) {
-                network.send(List.of(peer), inquiry(List.of(), own));
-            }
+            answer(peer, suspects, recent);
         }
         // If this node and a neighbour disagree, both can lack a report, so this node asks its other peers too. Those
         // have no watch with it, and do not pass the inquiry on.
@@ -71,6 +70,20 @@ final class Inquiries {
                     open.put(new Question(peer, suspect, graph.isReachable(suspect)), clock.now() + timing.suspicion());
                 }
             }
+        }
+    }
+
+    private void answer(Peer peer, List<Origin> suspects, List<Long> recent) {
+        boolean namesAll = !suspects.isEmpty() && suspects.size() < MAX_NAMED;
+        if (namesAll && suspects.stream().noneMatch(graph::isReachable) && network.usesOffers()) {
+            reports.offerHalfEdges(peer); // both miss the same members, so other differences do not matter
+            return;
+        }
+        reports.sendRecent(peer, new LinkedHashSet<>(recent));
+        List<Long> own = hashes();
+        boolean hasAll = recent.size() > 1 && new LinkedHashSet<>(own).containsAll(recent.subList(1, recent.size()));
+        if (!suspects.isEmpty() && !hasAll) {
+            network.send(List.of(peer), inquiry(List.of(), own));
         }
     }
 
@@ -109,7 +122,8 @@ final class Inquiries {
         List<Peer> peers = new ArrayList<>(network.peers());
         peers.removeIf(peer -> !graph.isReachable(peer.origin()) || peer.isFull() || !isAsked.test(peer));
         if (!peers.isEmpty()) {
-            network.send(peers, inquiry(suspects, hashes()));
+            int named = network.usesOffers() ? Math.min(suspects.size(), MAX_NAMED) : suspects.size();
+            network.send(peers, inquiry(suspects.subList(0, named), hashes()));
         }
     }
 
@@ -119,7 +133,9 @@ final class Inquiries {
 
     private List<Long> hashes() {
         List<Long> hashes = new ArrayList<>(List.of(graph.hash()));
-        reports.recent().forEach(each -> hashes.add(each.versionHash()));
+        if (!network.usesOffers()) {
+            graph.changedSince(clock.now() - timing.timeout()).forEach(each -> hashes.add(each.hash()));
+        }
         return hashes;
     }
 }

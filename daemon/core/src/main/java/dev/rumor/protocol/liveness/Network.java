@@ -19,6 +19,12 @@ public interface Network {
 
     Collection<? extends Peer> peers();
 
+    /// Whether the cluster forms a tree, and all members understand offers.
+    boolean usesOffers();
+
+    /// The parent and the children of this node.
+    List<? extends Peer> treePeers();
+
     @Nullable
     Peer peer(Origin origin);
 

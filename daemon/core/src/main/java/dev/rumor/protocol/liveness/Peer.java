@@ -12,4 +12,9 @@ public interface Peer {
 
     /// Whether further messages would only wait in memory.
     boolean isFull();
+
+    /// Whether one end is the parent of the other.
+    default boolean isTreeEdge() {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Publishes the report of this node, and exchanges all reports with the peers of its watches.
+/// Publishes the report of this node, and takes in the reports and the offers of its peers.
 final class ReportExchange {
 
     /// Reports can overtake the entries of new members, and a path can lead through such a member. They count
@@ -26,36 +27,25 @@ final class ReportExchange {
     /// Twice the limit of the member list.
     private static final int MAX_REPORTS = 40_000;
 
-    /// Keeps a message below the limit of a frame, even with the longest names.
-    private static final int MAX_CONTACTS_PER_MESSAGE = 40_000;
-
-    /// A health notice counts as the number of contacts that have its size.
-    private static final int BYTES_PER_CONTACT = 32;
-
     /// See `Presence`: a process that has lost the last version must not use it for another report.
     private static final int MAX_VERSION_STEP = 10_000;
 
     private final Origin self;
     private final Clock clock;
-    private final Timing timing;
+    private final ReportSender sender;
+    private final ReportRequests requests;
     private final Network network;
     private final Graph graph;
     private final RandomGenerator random;
     private final Set<Origin> unverified = new LinkedHashSet<>();
 
-    /// The versions that each peer has sent since the last [#forward].
-    private final Map<Peer, Map<Origin, Long>> knownByPeer = new LinkedHashMap<>();
-
-    /// The time of the last [#sendRecent] on each link. A link loses no message, so one copy is enough. A slow cluster
-    /// asks again before the answer arrives, and further copies would make it still slower.
-    private final Map<Peer, Long> recentSentAt = new LinkedHashMap<>();
-
     private long version;
 
-    ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, RandomGenerator random) {
+    ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, ReportSender sender, RandomGenerator random) {
         this.self = self;
         this.clock = clock;
-        this.timing = timing;
+        this.sender = sender;
+        this.requests = new ReportRequests(clock, timing, network, graph.vertices());
         this.network = network;
         this.graph = graph;
         this.random = random;
@@ -67,88 +57,44 @@ final class ReportExchange {
         graph.put(network.sign(new Report(self, version, phase, limited, health, "")));
     }
 
-    // --- sending
-
-    /// A peer whose link is full gets the reports later, when the hashes differ.
-    void forward(List<Report> reports, Collection<Watch> watches) {
-        List<Peer> lackingAll = new ArrayList<>();
-        for (Watch watch : watches) {
-            Peer peer = watch.peer();
-            if (peer == null || peer.isFull()) {
-                continue;
-            }
-            Map<Origin, Long> known = knownByPeer.get(peer);
-            if (known == null) {
-                lackingAll.add(peer);
-            } else {
-                List<Report> lacking = reports.stream()
-                        .filter(each -> each.version() > known.getOrDefault(each.origin(), 0L))
-                        .toList();
-                send(List.of(peer), lacking, false, List.of());
-            }
-        }
-        knownByPeer.clear();
-        send(lackingAll, reports, false, List.of());
+    void run() {
+        sender.run();
+        requests.run();
     }
 
-    /// Sends the reports that peers can have missed, because they have travelled on a link that has failed.
-    ///
-    /// @param known the [hashes][Report#versionHash] of reports that the peer has
-    void sendRecent(Peer peer, Collection<Long> known) {
-        long since = Math.max(clock.now() - timing.timeout(), recentSentAt.getOrDefault(peer, Long.MIN_VALUE));
-        recentSentAt.put(peer, clock.now());
-        List<Report> lacking = graph.reportsSince(since).stream()
-                .filter(each -> !known.contains(each.versionHash()))
-                .toList();
-        send(List.of(peer), lacking, false, List.of());
-    }
-
-    void unlinked(Peer peer) {
-        recentSentAt.remove(peer);
-    }
-
-    List<Report> recent() {
-        return graph.reportsSince(clock.now() - timing.timeout());
-    }
-
-    /// Sends all reports. The peer answers with those that this node lacks.
-    void compare(Peer peer) {
-        send(List.of(peer), graph.reports(), true, List.of());
-    }
-
-    void answer(Peer peer, List<Report> ofPeer, List<Countdown> countdowns) {
-        Map<Origin, Report> lacking = new LinkedHashMap<>();
-        graph.reports().forEach(each -> lacking.put(each.origin(), each));
-        for (Report report : ofPeer) {
-            Report newest = graph.newest(report.origin());
-            if (newest != null && newest.version() > report.version()) {
-                lacking.put(report.origin(), newest);
-            } else {
-                lacking.remove(report.origin());
-            }
-        }
-        send(List.of(peer), List.copyOf(lacking.values()), false, countdowns);
-    }
-
-    private void send(List<Peer> peers, List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns) {
-        int first = 0;
-        int contacts = 0;
-        for (int k = 0; k < reports.size(); k++) {
-            contacts += 2
-                    + reports.get(k).contacts().size()
-                    + reports.get(k).health().maxBytes() / BYTES_PER_CONTACT;
-            if (contacts > MAX_CONTACTS_PER_MESSAGE) {
-                network.send(peers, new Reports(reports.subList(first, k), false, List.of()));
-                first = k;
-                contacts = 0;
-            }
-        }
-        if (first < reports.size() || isAnswerRequired || !countdowns.isEmpty()) {
-            network.send(peers, new Reports(reports.subList(first, reports.size()), isAnswerRequired, countdowns));
-        }
+    long alarm() {
+        return Math.min(sender.alarm(), requests.alarm());
     }
 
     // --- receiving
+
+    void received(Peer peer, Message.ReportIds message) {
+        switch (message.purpose()) {
+            case REQUEST -> sender.requested(peer, message.ids());
+            case OFFER -> offered(peer, message.ids());
+            case COMPARISON -> {
+                sender.holders().forget(peer);
+                offered(peer, message.ids());
+                sender.answerIds(peer);
+            }
+        }
+    }
+
+    private void offered(Peer peer, List<Long> ids) {
+        List<Long> lacking = new ArrayList<>();
+        for (Long id : ids) {
+            Vertex vertex = graph.vertices().covering(id);
+            if (vertex == null) {
+                lacking.add(id);
+            } else if (vertex.report instanceof Report known && known.id() == id) {
+                if (vertex.isExpired) {
+                    graph.put(known);
+                }
+                sender.holders().add(peer, vertex);
+            }
+        }
+        requests.offered(peer, lacking);
+    }
 
     /// Returns whether this node has to publish its report again, because the others have one of a former process.
     boolean received(Peer peer, List<Report> reports) {
@@ -159,7 +105,7 @@ final class ReportExchange {
                 if (known != null
                         && known.version() > report.version()
                         && peer.origin().equals(report.origin())) {
-                    send(List.of(peer), List.of(known), false, List.of()); // its clock has gone back
+                    sender.send(peer, List.of(known)); // its clock has gone back
                 }
                 continue;
             }
@@ -176,13 +122,18 @@ final class ReportExchange {
                 accept(report, authenticity);
             }
         }
-        if (graph.needsUpdate()) {
-            Map<Origin, Long> versions = knownByPeer.computeIfAbsent(peer, any -> new LinkedHashMap<>());
-            reports.stream()
-                    .filter(each -> graph.newest(each.origin()) != null)
-                    .forEach(each -> versions.put(each.origin(), each.version()));
-        }
+        noteHolder(peer, reports);
         return isOutdated;
+    }
+
+    private void noteHolder(Peer peer, List<Report> reports) {
+        for (Report report : reports) {
+            Vertex vertex = graph.vertices().get(report.origin());
+            if (vertex != null && vertex.report != null && vertex.report.version() == report.version()) {
+                vertex.isFresh &= peer.isTreeEdge() || vertex.holders != 0;
+                sender.holders().add(peer, vertex);
+            }
+        }
     }
 
     private boolean supersede(Report former) {

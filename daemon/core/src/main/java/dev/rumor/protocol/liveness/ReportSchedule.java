@@ -36,7 +36,9 @@ final class ReportSchedule {
 
     /// @param distance the shortest time since the last report
     void request(long distance, Need ofChange) {
-        next = Math.min(next, Math.max(clock.now(), last + distance));
+        // Spare links change in groups: when a neighbour returns, its substitute ends with the next heartbeat.
+        long earliest = clock.now() + (ofChange == Need.SPARE ? timing.spareLink() : 0);
+        next = Math.min(next, Math.max(earliest, last + distance));
         need = ofChange.compareTo(need) > 0 ? ofChange : need;
     }
 

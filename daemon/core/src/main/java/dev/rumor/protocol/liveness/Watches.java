@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import java.util.ArrayList;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hearing;
 import dev.rumor.protocol.message.Message.Heartbeat;
@@ -67,6 +68,25 @@ final class Watches {
 
     Collection<Watch> all() {
         return watches.values();
+    }
+
+    List<Peer> peers() {
+        List<Peer> peers = new ArrayList<>(watches.size());
+        for (Watch watch : watches.values()) {
+            if (watch.peer() instanceof Peer peer) {
+                peers.add(peer);
+            }
+        }
+        return peers;
+    }
+
+    /// In nanoseconds.
+    long longestRoundTrip() {
+        long micros = 0;
+        for (Watch watch : watches.values()) {
+            micros = Math.max(micros, watch.isUp() ? watch.roundTripMicros() : 0);
+        }
+        return 1_000 * micros;
     }
 
     @Nullable

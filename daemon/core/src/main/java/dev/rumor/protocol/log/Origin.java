@@ -66,6 +66,7 @@ public record Origin(String name, int tag) implements Comparable<Origin> {
         return other == this || other instanceof Origin that && tag == that.tag && name.equals(that.name);
     }
 
+    /// Peers exchange this value in the ids of reports, so it must not change.
     @Override
     public int hashCode() {
         return 31 * name.hashCode() + tag;

@@ -69,6 +69,9 @@ public final class Positions {
     }
 
     public boolean contains(Position position) {
+        if (position.number() == last.number()) {
+            return position.hash() == last.hash(); // a checkpoint asks this for all logs, and needs no array then
+        }
         int index = find(position.number());
         return index >= 0 && numbers[index] == position.number() && hashes[index] == position.hash();
     }

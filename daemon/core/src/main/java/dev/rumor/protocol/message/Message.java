@@ -210,6 +210,21 @@ public sealed interface Message {
         }
     }
 
+    /// Names reports by their [ids][Report#id].
+    record ReportIds(Purpose purpose, List<Long> ids) implements Message {
+
+        public enum Purpose {
+            /// The sender has these reports. The receiver requests those that it lacks.
+            OFFER,
+
+            /// An offer of all reports of the sender. The receiver also offers its other ones.
+            COMPARISON,
+
+            /// The receiver answers with these reports.
+            REQUEST
+        }
+    }
+
     /// @param millis the time until the member is absent; 0 if it is absent already
     record Countdown(Origin member, int millis) {}
 

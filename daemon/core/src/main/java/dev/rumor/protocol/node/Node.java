@@ -363,6 +363,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
             case Message.Pong pong -> departures.received(link, pong);
             case Message.Heartbeat heartbeat -> liveness.received(link, heartbeat);
+            case Message.ReportIds ids -> liveness.received(link, ids);
             case Message.Reports reports -> liveness.received(link, reports);
             case Message.Entries entries -> received(link, entries);
             case Message.Attach attach -> routes.attached(link, attach);

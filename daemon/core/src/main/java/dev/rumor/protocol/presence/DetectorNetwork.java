@@ -1,5 +1,6 @@
 package dev.rumor.protocol.presence;
 
+import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
@@ -20,12 +21,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives the failure detector the links and the signatures of this node.
 @NullMarked
-record DetectorNetwork(Context context, Settings settings, Membership membership, Links links, Routing routes)
+record DetectorNetwork(Context context, Settings settings, Membership membership, Links links, Routing routes, Paths paths)
         implements Network {
 
     @Override
     public Collection<Link> peers() {
         return links.all();
+    }
+
+    @Override
+    public List<Link> treePeers() {
+        return routes.forwardLinks();
+    }
+
+    @Override
+    public boolean usesOffers() {
+        return routes.isForwarding() && paths.allowsOffers();
     }
 
     @Override

@@ -61,7 +61,7 @@ final class HeartbeatDetection implements AbsenceDetection {
         this.random = random;
         this.membership = membership;
         this.verdicts = membership.verdicts();
-        this.network = new DetectorNetwork(context, settings, membership, links, routes);
+        this.network = new DetectorNetwork(context, settings, membership, links, routes, paths);
     }
 
     /// Call this after the member list was loaded.
@@ -149,6 +149,12 @@ final class HeartbeatDetection implements AbsenceDetection {
     void received(Link link, Message.Reports reports) {
         if (detector != null) {
             detector.received(link, reports);
+        }
+    }
+
+    void received(Link link, Message.ReportIds ids) {
+        if (detector != null) {
+            detector.received(link, ids);
         }
     }
 

@@ -127,6 +127,10 @@ public final class Liveness implements Timed {
         heartbeats.received(link, reports);
     }
 
+    public void received(Link link, Message.ReportIds ids) {
+        heartbeats.received(link, ids);
+    }
+
     public void announce(HealthNotice notice) {
         heartbeats.announce(notice);
     }

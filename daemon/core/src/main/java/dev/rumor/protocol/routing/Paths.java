@@ -63,6 +63,11 @@ public final class Paths {
                 : legacyRules;
     }
 
+    /// Whether all members understand offers of reports.
+    public boolean allowsOffers() {
+        return !versions.current().isBefore(ClusterVersion.V0_5);
+    }
+
     /// Changes with the graph.
     int version() {
         return detector == null ? 0 : replacements + detector.version();

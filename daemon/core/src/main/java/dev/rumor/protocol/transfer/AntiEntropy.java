@@ -45,6 +45,9 @@ public final class AntiEntropy implements Timed {
     /// A member finds another parent within this time. The rounds find changes that it has missed for longer.
     private static final long MAX_DETACHED_MILLIS = 30_000;
 
+    /// The peer usually has the changes of that time. For more of them, a summary is cheaper.
+    private static final int MAX_REPEATED_ENTRIES = 32;
+
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -147,6 +150,10 @@ public final class AntiEntropy implements Timed {
         long missedMillis =
                 Math.min(Duration.ofNanos(context.now() - link.connectedAt()).toMillis(), MAX_DETACHED_MILLIS);
         List<Entry> changes = membership.changesAfter(context.wallMillis() - missedMillis - Membership.DELIVERY_MILLIS);
+        if (changes.size() > MAX_REPEATED_ENTRIES && routes.sendsDifferences() && missedMillis > 0) {
+            changes = membership.changesAfter(context.wallMillis() - Membership.DELIVERY_MILLIS);
+            summaries.send(link, Message.Subject.MEMBERS, true);
+        }
         if (!changes.isEmpty()) {
             context.send(link, new Message.Entries(changes, false));
         }

@@ -32,6 +32,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final Map<Peer, List<Message.Reports>> sentTo = new HashMap<>();
     Heartbeat lastHeartbeat;
     boolean isNeighbourSlow;
+    List<Peer> tree = List.of();
     List<Origin> dialled = List.of();
     private final List<Origin> others;
     private final boolean hasSecurity;
@@ -135,6 +136,16 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     @Override
     public Collection<? extends Peer> peers() {
         return List.of(this);
+    }
+
+    @Override
+    public List<Peer> treePeers() {
+        return tree;
+    }
+
+    @Override
+    public boolean usesOffers() {
+        return !tree.isEmpty();
     }
 
     @Override

@@ -204,6 +204,10 @@ final class RandomMessages {
                 some(this::number));
     }
 
+    private Message reportIds() {
+        return new Message.ReportIds(oneOf(List.of(Message.ReportIds.Purpose.values())), some(() -> report().id()));
+    }
+
     private Report report() {
         return new Report(
                 origin(),
@@ -283,7 +287,7 @@ final class RandomMessages {
                         oneOf(List.of(Message.Subject.values())), List.of(number(), number()), random.nextBoolean());
             case 26 -> claim();
             case 27, 28 -> heartbeat();
-            case 29 -> reports();
+            case 29 -> random.nextBoolean() ? reports() : reportIds();
             default -> new Message.StatusAnswer(number(), random.nextBoolean(), (int) number(), List.of());
         };
     }

@@ -1,5 +1,6 @@
 package dev.rumor.wire.peers;
 
+import dev.rumor.proto.peer.v2.ReportIds;
 import static dev.rumor.wire.frame.FieldChecks.checkBase64;
 import static dev.rumor.wire.frame.FieldChecks.checkRange;
 import static dev.rumor.wire.frame.FieldChecks.decodeAll;
@@ -69,6 +70,12 @@ public final class LivenessCodec {
         return reports.setRecent(RouteCodec.encodeHashes(message.recent()));
     }
 
+    static ReportIds.Builder encode(Message.ReportIds message) {
+        return ReportIds.newBuilder()
+                .setPurposeValue(message.purpose().ordinal())
+                .setIds(RouteCodec.encodeHashes(message.ids()));
+    }
+
     public static Notice.Builder encode(HealthNotice notice) {
         Notice.Builder encoded = Notice.newBuilder().setUnchecked(notice.isUnchecked());
         notice.items()
@@ -116,6 +123,12 @@ public final class LivenessCodec {
                                 frame.origin(each.getMember()), checkDuration(each.getRemainingMs()))),
                 decodeAll(message.getSuspectsList(), frame::origin),
                 message.getRecent().isEmpty() ? List.of() : RouteCodec.decodeHashes(message.getRecent()));
+    }
+
+    static Message decode(ReportIds message) throws MalformedException {
+        return new Message.ReportIds(
+                constant("purpose", Message.ReportIds.Purpose.values(), message.getPurposeValue()),
+                message.getIds().isEmpty() ? List.of() : RouteCodec.decodeHashes(message.getIds()));
     }
 
     private static Report report(dev.rumor.proto.peer.v2.Report message, PeerDecoder frame) throws MalformedException {

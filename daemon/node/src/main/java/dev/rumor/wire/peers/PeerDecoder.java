@@ -101,6 +101,7 @@ final class PeerDecoder {
             case PING -> new Message.Ping(frame.getPing().getNumber());
             case PONG -> new Message.Pong(frame.getPong().getNumber());
             case HEARTBEAT -> LivenessCodec.decode(frame.getHeartbeat());
+            case REPORT_IDS -> LivenessCodec.decode(frame.getReportIds());
             case REPORTS -> LivenessCodec.decode(frame.getReports(), this);
             case ENTRIES ->
                 new Message.Entries(

@@ -72,6 +72,7 @@ final class PeerEncoder {
             case Message.Ping message -> frame.setPing(Ping.newBuilder().setNumber(message.number()));
             case Message.Pong message -> frame.setPong(Pong.newBuilder().setNumber(message.number()));
             case Message.Heartbeat message -> frame.setHeartbeat(LivenessCodec.encode(message));
+            case Message.ReportIds message -> frame.setReportIds(LivenessCodec.encode(message));
             case Message.Reports message -> frame.setReports(LivenessCodec.encode(message, this::index));
             case Message.Entries message -> frame.setEntries(entries(message));
             case Message.Attach message -> frame.setAttach(attach(message));

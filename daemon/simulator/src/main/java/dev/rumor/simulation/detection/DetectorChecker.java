@@ -35,6 +35,7 @@ public final class DetectorChecker implements SimulationObserver {
     private final CompletenessCheck completeness;
     private final StabilityCheck stability;
     private final IdleCostCheck idleCost;
+    private final FaultCostCheck faultCost;
     private final RemovalCheck removals;
 
     private BiConsumer<Property, String> violations = (property, text) -> {
@@ -58,6 +59,7 @@ public final class DetectorChecker implements SimulationObserver {
                 completeness.contacts(),
                 simulation.exemptions(),
                 text -> report(Property.MAJORITY, text));
+        this.faultCost = new FaultCostCheck(simulation.hosts().size(), text -> report(Property.BOUNDED_COST, text));
         this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
     }
 
@@ -159,6 +161,7 @@ public final class DetectorChecker implements SimulationObserver {
 
     @Override
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+        faultCost.sent(message, bytes);
         if (mustBeIdle()) {
             stability.messageSent(from, to, message);
             idleCost.sent(bytes);
@@ -242,6 +245,7 @@ public final class DetectorChecker implements SimulationObserver {
         steadyState.addExistingConnections();
         accuracy.checkAbsentMembers(now);
         completeness.check(processes.values(), now);
+        faultCost.check(now);
         if (mustBeIdle()) {
             idleCost.check(processes.values(), now);
         } else {

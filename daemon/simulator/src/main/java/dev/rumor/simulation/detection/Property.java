@@ -8,7 +8,7 @@ public enum Property {
     COMPLETENESS,
     /// See [StabilityCheck].
     STABILITY,
-    /// See [IdleCostCheck].
+    /// See [IdleCostCheck] and [FaultCostCheck].
     BOUNDED_COST,
 
     /// See [RemovalCheck].

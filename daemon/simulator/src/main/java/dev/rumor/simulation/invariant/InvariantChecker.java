@@ -170,7 +170,7 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.AccessSync _,
                     Message.Checkpoint _,
                     Message.Summary _,
-                    Message.Reports _,
+                    Message.Reports _, Message.ReportIds _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Runs _,

@@ -40,6 +40,7 @@ final class MessageLimits {
                 Math.max(
                         it.reports().size(),
                         Math.max(it.countdowns().size(), it.suspects().size()));
+            case Message.ReportIds it -> it.ids().size();
             case Message.Runs it -> it.runs().size();
             case Message.Fetch it -> it.missing().size();
             case Message.Vector it -> it.stored().size();

@@ -88,6 +88,7 @@ public final class MessageSize {
             case Message.Entries it -> BOOL + entries(it.entries());
             case Message.Heartbeat _ -> 3 * FIXED32 + 2 * BOOL + 3 + FIXED64;
             case Message.Reports it -> reports(it);
+            case Message.ReportIds it -> BOOL + NESTED + Long.BYTES * it.ids().size();
             case Message.Runs it -> runs(it);
             case Message.Fetch it -> {
                 int sum = 0;

@@ -34,6 +34,8 @@ final class ReappearanceChecker implements SimulationObserver {
     private record Reported(SimulatedHost host, String member) {}
 
     private final Map<Reported, Long> reportedAt = new HashMap<>();
+
+    private final Map<Integer, String> namesByHash = new HashMap<>();
     private final Simulation simulation;
     private final KeyHistory history;
 
@@ -191,8 +193,19 @@ final class ReappearanceChecker implements SimulationObserver {
         if (event instanceof Event.Received(long _, Message.Reports message)) {
             // A peer passes on the reports of the members that it reaches.
             for (Report report : message.reports()) {
+                namesByHash.put(Report.originHashOf(report.id()), report.origin().name());
                 heardOf(host, report.origin().name());
                 reportedAt.put(new Reported(host, report.origin().name()), simulation.now());
+            }
+        }
+        if (event instanceof Event.Received(long _, Message.ReportIds message)
+                && message.purpose() != Message.ReportIds.Purpose.REQUEST) {
+            // An offer has the same effect if the node still has the report.
+            for (long id : message.ids()) {
+                if (namesByHash.get(Report.originHashOf(id)) instanceof String name
+                        && reportedAt.replace(new Reported(host, name), simulation.now()) != null) {
+                    heardOf(host, name);
+                }
             }
         }
         for (Effect effect : effects) {

@@ -1,0 +1,90 @@
+package dev.rumor.protocol.liveness;
+
+import java.util.ArrayList;
+import dev.rumor.protocol.log.Hash;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.rumor.protocol.log.Origin;
+import java.util.function.Predicate;
+import dev.rumor.protocol.cluster.Report;
+
+/// Finds the vertices of a [Graph] by their origins, and by the [ids][Report#id] of their reports. It is a hash table
+/// with linear probing, because the entries of a map would double the memory of the graph.
+final class Vertices {
+
+    private @Nullable Vertex[] slots = new Vertex[16];
+    private int size;
+
+    @Nullable
+    Vertex get(Origin origin) {
+        return slots[slotOf(origin)];
+    }
+
+    Vertex getOrCreate(Origin origin) {
+        int slot = slotOf(origin);
+        Vertex vertex = slots[slot];
+        if (vertex == null) {
+            vertex = new Vertex(origin);
+            slots[slot] = vertex;
+            if (3 * ++size > 2 * slots.length) {
+                List<Vertex> all = matching(_ -> true);
+                slots = new Vertex[2 * slots.length];
+                all.forEach(each -> slots[slotOf(each.origin)] = each);
+            }
+        }
+        return vertex;
+    }
+
+    /// The vertex whose report [covers][Report#covers] this id, or null.
+    @Nullable
+    Vertex covering(long id) {
+        for (int slot = home(Report.originHashOf(id)); ; slot = next(slot)) {
+            Vertex vertex = slots[slot];
+            if (vertex == null || vertex.report != null && vertex.report.covers(id)) {
+                return vertex;
+            }
+        }
+    }
+
+    void remove(Vertex vertex) {
+        int slot = slotOf(vertex.origin);
+        assert slots[slot] == vertex : "the vertex was removed already";
+        slots[slot] = null;
+        size--;
+        // A search ends at the first empty slot, so the following vertices have to close the gap.
+        for (slot = next(slot); slots[slot] instanceof Vertex following; slot = next(slot)) {
+            slots[slot] = null;
+            slots[slotOf(following.origin)] = following;
+        }
+    }
+
+    List<Vertex> matching(Predicate<Vertex> condition) {
+        List<Vertex> found = new ArrayList<>();
+        for (Vertex vertex : slots) {
+            if (vertex != null && condition.test(vertex)) {
+                found.add(vertex);
+            }
+        }
+        return found;
+    }
+
+    int size() {
+        return size;
+    }
+
+    private int slotOf(Origin origin) {
+        int slot = home(origin.hashCode());
+        while (slots[slot] instanceof Vertex vertex && !vertex.origin.equals(origin)) {
+            slot = next(slot);
+        }
+        return slot;
+    }
+
+    private int home(int originHash) {
+        return (int) Hash.combine(originHash, slots.length) & slots.length - 1;
+    }
+
+    private int next(int slot) {
+        return slot + 1 & slots.length - 1;
+    }
+}
