@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class Graph {
 
     /// @param news the vertices whose reports the peers of this node may lack
-    /// @param hasFailure whether a report names a further lost member, or has another phase or health
-    record Changes(List<Origin> reached, List<Origin> lost, List<Vertex> news, boolean hasFailure) {
+    /// @param isUrgent whether a report names a further lost member, has another phase or health, or completes an edge
+    ///     of this node. Other nodes can need such an edge, although this node has used it before
+    record Changes(List<Origin> reached, List<Origin> lost, List<Vertex> news, boolean isUrgent) {
 
         /// Otherwise, only links have changed that no path needs at the moment.
         boolean canChangeAnswers() {
-            return hasFailure || !reached.isEmpty() || !lost.isEmpty();
+            return isUrgent || !reached.isEmpty() || !lost.isEmpty();
         }
     }
 
@@ -48,7 +49,7 @@ final class Graph {
     /// The vertices that can have lost the edge to their parent since the last [#update], or can have found one.
     private List<Vertex> affected = new ArrayList<>();
 
-    private boolean hasFailure;
+    private boolean isUrgent;
     private int reachable = 1;
     private int version;
     private int hashVersion = -1;
@@ -93,7 +94,10 @@ final class Graph {
     void put(Report report) {
         Vertex vertex = vertex(report.origin());
         vertex.isFresh = vertex.report == null || vertex.report.version() != report.version();
-        hasFailure = hasFailure || addsFailure(report, vertex.current());
+        isUrgent = isUrgent
+                || vertex == self
+                || report.hears(self.origin) && !vertex.confirms(self)
+                || addsFailure(report, vertex.current());
         vertex.holders = 0;
         vertex.changedAt = clock.now();
         replace(vertex, report, false);
@@ -161,8 +165,8 @@ final class Graph {
                 news.add(vertex); // the last report of a member that has just become unreachable can say why
             }
         }
-        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), hasFailure);
-        hasFailure = false;
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), isUrgent);
+        isUrgent = false;
         affected.addAll(detachBranches());
         affected.addAll(attach());
         affected.forEach(vertex -> setReachable(vertex, vertex.parent != null, changes, news));

@@ -106,8 +106,9 @@ final class ReportSender {
     /// An early offer would compete with the tree. A change of spare links can wait, until a failure makes it count.
     private void scheduleOffer(Graph.Changes changes, long batchNanos) {
         long treeNanos = timing.step() / 4 + 2 * (batchNanos + watches.longestRoundTrip());
+        boolean hasTreeFailed = changes.reached().size() <= FEW && changes.news().stream().noneMatch(each -> each.isFresh);
         long wait = changes.canChangeAnswers()
-                ? Math.min(treeNanos, 2 * timing.step())
+                ? Math.min(treeNanos, hasTreeFailed ? 0 : 2 * timing.step())
                 : timing.spareLink() + Math.floorMod(phase - clock.now(), timing.spareLink());
         long offerAt = clock.now() + wait;
         List<Vertex> news = new ArrayList<>(changes.news());
@@ -156,7 +157,7 @@ final class ReportSender {
         while (!unoffered.isEmpty() && clock.now() >= unoffered.element().offerAt) {
             due.addAll(unoffered.remove().news);
         }
-        nextOffer = clock.now() + timing.step() / 2;
+        nextOffer = clock.now() + timing.step() / 4;
         watches.peers().forEach(peer -> offer(peer, due));
     }
 
