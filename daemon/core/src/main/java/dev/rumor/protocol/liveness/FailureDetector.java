@@ -107,7 +107,7 @@ public final class FailureDetector {
         this.watches = new Watches(clock, timing, network, graph, roster, overload, new WatchListener());
         this.probes = new Probes(clock, timing, network, graph, watches);
         this.schedule = new ReportSchedule(clock, timing, overload, watches);
-        this.sender = new ReportSender(self, clock, timing, network, graph, watches);
+        this.sender = new ReportSender(self, clock, timing, network, graph, watches, verdicts);
         this.reports = new ReportExchange(self, clock, timing, network, graph, sender, random);
         this.inquiries = new Inquiries(clock, timing, network, graph, watches, sender);
         this.challenges = new Challenges(clock, timing, graph);

@@ -347,10 +347,7 @@ final class Graph {
         return vertex != null && vertex.isReachable;
     }
 
-    boolean hearsUnreachable(Vertex vertex) {
-        return vertex.contacts().stream()
-                .anyMatch(each -> each.state() == Report.State.HEARD && !isReachable(each.member()));
-    }
+    
 
     /// The number of reachable nodes, including this one.
     int reachable() {

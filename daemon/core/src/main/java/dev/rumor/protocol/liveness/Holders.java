@@ -25,14 +25,13 @@ final class Holders {
         this.vertices = vertices;
     }
 
-    void add(Peer peer, Vertex vertex) {
-        long bit = bitOf(peer);
-        vertex.holders |= bit;
+    void add(Peer peer, List<Vertex> some) {
+        takeNew(peer, some);
     }
 
     /// Returns those of the vertices whose reports are new to the peer. The caller has to send or offer them.
     List<Vertex> takeNew(Peer peer, List<Vertex> some) {
-        long bit = bitOf(peer);
+        long bit = some.isEmpty() ? 0 : bitOf(peer);
         List<Vertex> taken = new ArrayList<>();
         for (Vertex vertex : some) {
             if ((vertex.holders & bit) == 0) {

@@ -76,7 +76,7 @@ final class Inquiries {
     private void answer(Peer peer, List<Origin> suspects, List<Long> recent) {
         boolean namesAll = !suspects.isEmpty() && suspects.size() < MAX_NAMED;
         if (namesAll && suspects.stream().noneMatch(graph::isReachable) && network.usesOffers()) {
-            reports.offerHalfEdges(peer); // both miss the same members, so other differences do not matter
+            reports.offerObservers(peer, suspects); // both miss the same members, so other differences do not matter
             return;
         }
         reports.sendRecent(peer, new LinkedHashSet<>(recent));

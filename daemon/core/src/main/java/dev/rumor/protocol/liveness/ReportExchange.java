@@ -82,6 +82,7 @@ final class ReportExchange {
 
     private void offered(Peer peer, List<Long> ids) {
         List<Long> lacking = new ArrayList<>();
+        List<Vertex> held = new ArrayList<>(ids.size());
         for (Long id : ids) {
             Vertex vertex = graph.vertices().covering(id);
             if (vertex == null) {
@@ -90,9 +91,10 @@ final class ReportExchange {
                 if (vertex.isExpired) {
                     graph.put(known);
                 }
-                sender.holders().add(peer, vertex);
+                held.add(vertex);
             }
         }
+        sender.holders().add(peer, held);
         requests.offered(peer, lacking);
     }
 
@@ -127,13 +129,15 @@ final class ReportExchange {
     }
 
     private void noteHolder(Peer peer, List<Report> reports) {
+        List<Vertex> held = new ArrayList<>(reports.size());
         for (Report report : reports) {
             Vertex vertex = graph.vertices().get(report.origin());
             if (vertex != null && vertex.report != null && vertex.report.version() == report.version()) {
                 vertex.isFresh &= peer.isTreeEdge() || vertex.holders != 0;
-                sender.holders().add(peer, vertex);
+                held.add(vertex);
             }
         }
+        sender.holders().add(peer, held);
     }
 
     private boolean supersede(Report former) {

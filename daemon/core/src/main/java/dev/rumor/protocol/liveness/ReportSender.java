@@ -41,6 +41,7 @@ final class ReportSender {
     private final Network network;
     private final Graph graph;
     private final Watches watches;
+    private final Verdicts verdicts;
     private final Holders holders;
     private final ArrayDeque<Batch> unoffered = new ArrayDeque<>();
 
@@ -53,7 +54,8 @@ final class ReportSender {
 
     private long nextOffer = Long.MIN_VALUE;
 
-    ReportSender(Origin self, Clock clock, Timing timing, Network network, Graph graph, Watches watches) {
+    ReportSender(Origin self, Clock clock, Timing timing, Network network, Graph graph, Watches watches, Verdicts verdicts) {
+        this.verdicts = verdicts;
         this.phase = Hash.of(self) >> 1;
         this.clock = clock;
         this.timing = timing;
@@ -89,12 +91,13 @@ final class ReportSender {
     }
 
     /// Many reports are only offered if they would probably be wasted: a silent link can lead across a partition, and
-    /// when a partition ends, the peers get the reports of the other side on their own watches.
+    /// if this node has just found many members, its peers have their reports, or get them on their own watches.
     private void forwardInTree(Graph.Changes changes) {
         List<? extends Peer> attached = network.treePeers();
         List<? extends Peer> tree = attached.isEmpty() ? watches.peers() : attached;
         List<Vertex> fresh = new ArrayList<>(changes.news());
-        fresh.removeIf(each -> !each.isFresh && !attached.isEmpty() || changes.reached().size() > FEW);
+        boolean hasJoined = changes.reached().size() > FEW && (attached.isEmpty() || verdicts.missingCount() > FEW);
+        fresh.removeIf(each -> hasJoined || !each.isFresh && !attached.isEmpty());
         List<Peer> receivers = new ArrayList<>(tree);
         receivers.removeIf(peer -> fresh.size() > FEW && isSilent(peer));
         push(receivers, fresh);
@@ -187,10 +190,10 @@ final class ReportSender {
         }
     }
 
-    /// Offers the recent reports that hear an unreachable member. The peer can have the report of the other end.
-    void offerHalfEdges(Peer peer) {
+    /// Offers the recent reports that hear one of these members. The peer can have the report of the other end.
+    void offerObservers(Peer peer, List<Origin> members) {
         List<Vertex> recent = graph.changedSince(clock.now() - timing.timeout());
-        recent.removeIf(each -> !graph.hearsUnreachable(each));
+        recent.removeIf(each ->  !each.hearsAny(members));
         offer(peer, recent);
     }
 
@@ -229,7 +232,7 @@ final class ReportSender {
                     .filter(Objects::nonNull)
                     .distinct()
                     .toList();
-            found.forEach(each -> holders.add(peer, each));
+            holders.add(peer, found);
             send(peer, Graph.reportsOf(found));
         }
     }

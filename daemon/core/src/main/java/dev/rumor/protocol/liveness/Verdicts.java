@@ -96,6 +96,12 @@ public final class Verdicts {
     /// The result of [#missing()], or null after a change.
     private @Nullable List<Origin> missingList;
 
+    /// The first deadline, and whether a member is held. The detector asks for them after each batch of reports.
+    private boolean isAlarmKnown;
+
+    private long alarm;
+    private boolean hasHeld;
+
     private long added;
     private int version;
 
@@ -108,6 +114,7 @@ public final class Verdicts {
     private Missing add(Origin member, Cause cause, long unreachableAt, long deadline) {
         Missing known = new Missing(member, added++, cause, unreachableAt, deadline);
         missing.put(member, known);
+        isAlarmKnown = false;
         missingList = null;
         withDeadline.add(known);
         return known;
@@ -118,16 +125,23 @@ public final class Verdicts {
         if (known != null) {
             withDeadline.remove(known);
             missingList = null;
+            isAlarmKnown = false;
         }
     }
 
     private void setState(Missing known, State state) {
         known.state = state;
+        isAlarmKnown = false;
         if (state == State.ABSENT) {
             withDeadline.remove(known);
         } else {
             withDeadline.add(known);
         }
+    }
+
+    private void setDeadline(Missing known, long deadline) {
+        isAlarmKnown &= known.deadline == deadline;
+        known.deadline = deadline;
     }
 
     // --- evidence
@@ -155,11 +169,11 @@ public final class Verdicts {
             long endOfDoubt = each.unreachableAt + timing.suspicionInDoubt();
             if (lost.size() > reachable) {
                 each.cause = Cause.LOST_IN_DOUBT;
-                each.deadline = Math.max(each.deadline, endOfDoubt);
+                setDeadline(each, Math.max(each.deadline, endOfDoubt));
             } else if (each.cause == Cause.LOST_IN_DOUBT) {
-                each.deadline = Math.min(Math.max(each.deadline, endOfDoubt), clock.now() + timing.suspicionOfMany());
+                setDeadline(each, Math.min(Math.max(each.deadline, endOfDoubt), clock.now() + timing.suspicionOfMany()));
             } else if (lost.size() > Rings.DIRECTIONS) {
-                each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionOfMany());
+                setDeadline(each, Math.max(each.deadline, each.unreachableAt + timing.suspicionOfMany()));
             }
         }
     }
@@ -169,7 +183,7 @@ public final class Verdicts {
         suspect(member, Cause.NEVER_REACHED, timing.restart());
         Missing known = missing.get(member);
         if (known != null && known.state == State.SUSPECTED && known.cause == Cause.NEVER_REACHED) {
-            known.deadline = Math.min(known.deadline, clock.now() + nanos);
+            setDeadline(known, Math.min(known.deadline, clock.now() + nanos));
         }
     }
 
@@ -177,7 +191,7 @@ public final class Verdicts {
         Missing known = missing.get(member);
         if (known != null && known.state == State.ABSENT) {
             setState(known, State.HELD);
-            known.deadline = clock.now() + hold(member, known);
+            setDeadline(known, clock.now() + hold(member, known));
         } else if (known != null && known.state == State.SUSPECTED) {
             remove(member);
             if (known.cause != Cause.NEVER_REACHED) {
@@ -193,7 +207,7 @@ public final class Verdicts {
             returned(member);
             add(member, Cause.NEVER_REACHED, clock.now(), clock.now() + timing.timeout());
         } else if (known != null && known.state == State.SUSPECTED) {
-            known.deadline = Math.max(known.deadline, clock.now() + timing.suspicion());
+            setDeadline(known, Math.max(known.deadline, clock.now() + timing.suspicion()));
         }
     }
 
@@ -224,7 +238,7 @@ public final class Verdicts {
         for (Missing each : missing.values()) {
             each.unreachableAt = Math.min(clock.now(), each.unreachableAt + nanos);
             if (each.state == State.SUSPECTED) {
-                each.deadline += nanos;
+                setDeadline(each, each.deadline + nanos);
             }
         }
     }
@@ -233,6 +247,9 @@ public final class Verdicts {
     ///
     /// @param heardUntil see [Watches#heardUntil]
     void expire(long heardUntil) {
+        if (clock.now() < alarm() && !hasHeld) {
+            return;
+        }
         for (Missing known : List.copyOf(withDeadline)) {
             boolean isDue = clock.now() >= known.deadline;
             boolean isInformed = known.cause != Cause.LOST || heardUntil + timing.overdue() >= known.deadline;
@@ -277,11 +294,16 @@ public final class Verdicts {
     }
 
     long alarm() {
-        long first = Timing.NEVER;
-        for (Missing each : withDeadline) {
-            first = Math.min(first, each.deadline);
+        if (!isAlarmKnown) {
+            isAlarmKnown = true;
+            alarm = Timing.NEVER;
+            hasHeld = false;
+            for (Missing each : withDeadline) {
+                alarm = Math.min(alarm, each.deadline);
+                hasHeld |= each.state == State.HELD;
+            }
         }
-        return first;
+        return alarm;
     }
 
     public void forgetRemovedMembers() {
@@ -315,6 +337,10 @@ public final class Verdicts {
     public long silentNanos(Origin member) {
         Missing known = missing.get(member);
         return known == null || known.state != State.ABSENT ? 0 : clock.now() - known.unreachableAt;
+    }
+
+    int missingCount() {
+        return missing.size();
     }
 
     /// The members that are suspected or absent.

@@ -67,6 +67,15 @@ final class Vertex {
         return report != null && report.phase() != Report.Phase.ENDING && report.hears(other);
     }
 
+    boolean hearsAny(List<Origin> members) {
+        for (Origin member : members) {
+            if (confirms(current(), member)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean hasEnded() {
         Report current = current();
         return current != null && current.phase() == Report.Phase.ENDING;

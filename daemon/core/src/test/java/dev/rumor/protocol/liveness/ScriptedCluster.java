@@ -30,6 +30,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final FailureDetector detector;
     final List<Report> sentReports = new ArrayList<>();
     final Map<Peer, List<Message.Reports>> sentTo = new HashMap<>();
+    final Map<Peer, List<Message.ReportIds>> sentIds = new HashMap<>();
     Heartbeat lastHeartbeat;
     boolean isNeighbourSlow;
     List<Peer> tree = List.of();
@@ -150,7 +151,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public Peer peer(Origin origin) {
-        return origin.equals(NEIGHBOUR) ? this : null;
+        return origin.equals(NEIGHBOUR) ? this : tree.stream().filter(each -> each.origin().equals(origin)).findAny().orElse(null);
     }
 
     @Override
@@ -158,6 +159,8 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
         if (message instanceof Heartbeat heartbeat) {
             unanswered.add(heartbeat);
             lastHeartbeat = heartbeat;
+        } else if (message instanceof Message.ReportIds ids) {
+            peers.forEach(peer -> sentIds.computeIfAbsent(peer, _ -> new ArrayList<>()).add(ids));
         } else if (message instanceof Message.Reports reports && !peers.isEmpty()) {
             sentReports.addAll(reports.reports());
             peers.forEach(

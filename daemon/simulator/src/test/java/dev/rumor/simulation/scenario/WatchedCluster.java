@@ -71,7 +71,7 @@ final class WatchedCluster {
         return started(SimulationOptions.of(hosts, 1), prepare);
     }
 
-    private static WatchedCluster started(SimulationOptions options, Consumer<Simulation> prepare) {
+    static WatchedCluster started(SimulationOptions options, Consumer<Simulation> prepare) {
         WatchedCluster cluster = new WatchedCluster(options);
         prepare.accept(cluster.simulation);
         cluster.simulation.start();
