@@ -26,9 +26,9 @@ public final class EvictCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Remove a member that will not return.",
         "",
-        "The other members no longer keep records for this member. If the member is still running, it stops. If it "
-                + "is started again, it joins as a new member, and the others receive the records that only this "
-                + "member has.",
+        "The other members no longer keep records for this member. If it is still running or starts again, it joins "
+                + "as a new member, and the others receive the records that only it has. To remove a running "
+                + "member, use 'rumor leave'.",
         "",
         "Asks for confirmation on a terminal. Without a terminal, --yes is required. The node refuses (exit "
                 + "code 1) if it cannot reach a majority of the members, because then it may itself be "
