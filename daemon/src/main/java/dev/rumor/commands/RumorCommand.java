@@ -69,10 +69,11 @@ public final class RumorCommand implements Runnable {
     private static CommandLine commandLine(Map<String, Supplier<Object>> commands, Stdio stdio) {
         CommandLine rumor = new CommandLine(new RumorCommand());
         commands.forEach((name, command) -> rumor.addSubcommand(name, command.get()));
+        CommandGroups.install(rumor);
         return CommandLineSetup.configure(rumor, stdio);
     }
 
-    /// All commands by name, in the order of the help.
+    /// All commands by name.
     private static Map<String, Supplier<Object>> commands(Stdio stdio, Map<String, String> environment) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put(DaemonCommand.NAME, () -> DaemonCommand.commandLine(stdio, environment));
@@ -80,14 +81,10 @@ public final class RumorCommand implements Runnable {
         commands.put(MaelstromCommand.NAME, () -> MaelstromCommand.commandLine(stdio, environment));
         commands.put("simulate", () -> SimulateCommand.commandLine(stdio));
         commands.put("bench", () -> BenchCommand.commandLine(new BenchCommand(stdio)));
-        ClientCommands.of(stdio).forEach((name, command) -> {
-            commands.put(name, command::get);
-            if (name.equals("backup")) { // its counterpart needs the code of a node
-                commands.put(
-                        "restore",
-                        () -> RestoreCommand.spec(stdio, new BackupFiles(RumorCommand::defaultNodeName, stdio.in())));
-            }
-        });
+        commands.putAll(ClientCommands.of(stdio));
+        commands.put(
+                "restore",
+                () -> RestoreCommand.spec(stdio, new BackupFiles(RumorCommand::defaultNodeName, stdio.in())));
         commands.put("data", () -> DataCommand.commandLine(stdio, environment));
         commands.put("consul", () -> ConsulCommand.commandLine(stdio, environment));
         commands.put("warm-up", () -> new WarmUpCommand());

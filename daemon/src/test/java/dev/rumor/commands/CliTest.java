@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,21 @@ class CliTest {
         assertThat(run(line.split(" "))).isZero();
         assertThat(out()).contains("Usage: rumor").contains("3   node unreachable");
         assertThat(err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "--help"})
+    void theHelpListsEachCommandInExactlyOneGroup(String line) {
+        List<String> commands = RumorCommand.commandLine(Stdio.system(), Map.of()).getSubcommands().values().stream()
+                .filter(each -> !each.getCommandSpec().usageMessage().hidden())
+                .map(each -> each.getCommandName())
+                .toList();
+
+        assertThat(run(line)).isZero();
+        assertThat(out()).contains("\nRead and write keys:\n  get ");
+        assertThat(out().lines().filter(each -> each.matches("  [a-z].*")).map(each -> each.split(" +")[1]))
+                .startsWith("get", "set")
+                .containsExactlyInAnyOrderElementsOf(commands);
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// The commands that need only a connection to a daemon.
 public final class ClientCommands {
 
-    /// Returns the commands by name, in the order of `--help`. Each command is created only when it is needed.
+    /// Returns the commands by name. Each command is created only when it is needed.
     public static Map<String, Supplier<Object>> of(Stdio stdio) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("broadcast", () -> new BroadcastCommand(stdio).spec());
