@@ -37,6 +37,7 @@ class DocumentationIT {
     }
 
     /// A new user types every command of the README, so this test also runs the `sh` blocks, except the build.
+    /// `ComposeIT` covers the compose cluster, on free ports.
     @Test
     void allExamplesOfTheReadmeWorkInOrder() throws IOException {
         ExternalTool.required("dig");
@@ -52,7 +53,7 @@ class DocumentationIT {
                 } else {
                     block.text()
                             .lines()
-                            .filter(line -> !line.startsWith("mvn "))
+                            .filter(line -> !line.matches("(mvn|docker-compose) .*"))
                             .forEach(terminals::runOnce);
                 }
             }

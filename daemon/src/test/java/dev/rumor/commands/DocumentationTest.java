@@ -56,6 +56,16 @@ class DocumentationTest {
     }
 
     @Test
+    void theWayFromTheReadmeToProductionHasAtMost6000Words() {
+        String way = Checkout.read("docs/README.md").split("\n## The way to production\n")[1].split("\n## ")[0];
+        List<String> pages = DocumentationPage.parse("docs/README.md", way).links();
+        assertThat(pages).startsWith("../README.md").contains("guides/production.md");
+
+        String text = pages.stream().map(page -> Checkout.read("docs/" + page)).collect(Collectors.joining());
+        assertThat((way + text).strip().split("\\s+").length).isLessThanOrEqualTo(6_000);
+    }
+
+    @Test
     void allLinksAreValid() {
         List<String> broken = new ArrayList<>();
         List<DocumentationPage> pages = new ArrayList<>(DocumentationPage.all());

@@ -1,7 +1,6 @@
 package dev.rumor.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.deploy.Checkout;
@@ -16,14 +15,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -34,18 +28,12 @@ class SettingTablesTest {
     private static final String CODE =
             "(?<![\\w`/-])(--[a-z-]*[a-z]|[$~A-Z_]*/([A-Za-z0-9/_.]*[A-Za-z0-9])?|[$][A-Z_]+)";
 
-    private static Stream<Arguments> pages() {
-        return Stream.of(
-                arguments("docs/reference/configuration.md", ProgramSettings.GROUPS),
-                arguments("docs/guides/simulation.md", SimulateCommand.GROUPS));
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
-    void thePageIsUpToDate(String name, List<SettingGroup> groups) throws IOException {
+    @Test
+    void thePageIsUpToDate() throws IOException {
+        String name = "docs/reference/configuration.md";
         String page = Checkout.read(name);
         String current = page;
-        for (SettingGroup each : groups) {
+        for (SettingGroup each : ProgramSettings.GROUPS) {
             current = replaceTable(name, current, each);
         }
         if (Boolean.getBoolean(UPDATE)) {
@@ -121,6 +109,16 @@ class SettingTablesTest {
 
     @Command(name = "paint")
     private static final class Paint {}
+
+    /// The manual refers to this help instead of a table.
+    @Test
+    void theHelpOfTheSimulationContainsAllItsSettings() {
+        String help = SimulateCommand.commandLine(Stdio.system()).getUsageMessage();
+        assertThat(SettingGroup.join(SimulateCommand.GROUPS))
+                .allSatisfy(each -> assertThat(help).containsIgnoringWhitespaces(each.option(), each.description()))
+                .filteredOn(each -> !each.isFlag())
+                .allSatisfy(each -> assertThat(help).containsIgnoringWhitespaces(each.range()));
+    }
 
     @Test
     void theHelpOfTheDaemonContainsAllItsSettings() {
