@@ -24,11 +24,21 @@
 ///
 /// **Format 1.** The package `legacy` converts a log of release 0.1 before the store opens it.
 ///
-/// **Errors.** After a failed sync, the writer stops, because a second sync could succeed without writing the
-/// data. A full disk is not an error: records wait in memory until there is space.
+/// **Errors.** After a failed sync, the writer cuts the log back and writes again, because a second sync could
+/// succeed without writing the data. A full disk is not an error: records wait in memory until there is space.
 ///
 /// **Threads.** There are no locks, because each object belongs to one thread: `LogIndex` to the event loop,
 /// `SegmentWriter` and `LogState` to the `LogWriter`, and [SegmentReader] to the `BackgroundReader`.
+///
+/// **Layout on disk.** `golden/log-segment.txt` shows an example. The state is written twice, because other members
+/// cannot replace it. A segment can end with up to 64 KiB of zeros, which the next groups overwrite; this makes small
+/// writes faster. Writes of 16 KiB or more use direct I/O, which saves CPU time, so readers get these records from the
+/// disk once they have left the up to 16 MiB in memory. If a direct write fails, the same pages are written in the
+/// normal way. `fdatasync` follows both.
+///
+/// **Reused files.** The trimmed records leave the [ReusableFiles] when no segment has become full for five seconds,
+/// when the disk is full, and at a normal stop or a start. After a crash, the reported number of discarded bytes can be
+/// too low in such a file, because it includes only blocks whose marker is intact.
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.storage.log;

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ExemptionsTest {
@@ -18,14 +17,12 @@ class ExemptionsTest {
     private final Exemptions exemptions = new Exemptions();
 
     @Test
-    void theDocumentationListsExactlyTheExemptionsOfTheCode() throws IOException {
-        String section = Files.readString(Path.of("../../docs/internals/testing.md"))
-                .split("### Exemptions")[1]
-                .split("\n#")[0];
+    void eachExemptionStatesItsCase() throws IOException {
+        String source = Files.readString(Path.of("src/main/java/dev/rumor/simulation/Exemption.java"));
 
-        assertThat(section.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
-                .containsExactlyElementsOf(
-                        Stream.of(Exemption.values()).map(Exemption::name).toList());
+        for (Exemption each : Exemption.values()) {
+            assertThat(source).containsPattern("/// .+\\R +" + each + ",");
+        }
     }
 
     @Test
