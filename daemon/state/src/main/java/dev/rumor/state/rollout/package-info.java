@@ -12,5 +12,19 @@
 /// other's decisions. Each member has one entry for its reports. After a lost conflict or a concurrent abort, a member
 /// writes the earlier values again with the next rank. Like the final write, this one cannot replace a plain write.
 ///
+/// `docs/reference/rollouts.md` has the rules that users see. These complete them:
+///
+/// * Among hosts with equal gates, watchers come before single reads, and the starting host after its equals.
+/// * A job is a gate if a key affects it now, at the start of the rollout, or at the start of the stage. A check that
+///   only lacks a result since a reboot counts as passing before the stage. On a user without another gate, a
+///   deployment accepts any check that recovers.
+/// * The rule for other services ignores instances in maintenance and checks that already fail. Hosts that have only
+///   other checks form one more group.
+/// * A manifest without users needs no answers about users, unless it is the only change.
+/// * Only a new test clears failed values if a program had received them, or if the host had crashed or was silent.
+/// * A completion that has lost is `superseded` while the record of the abort or failure is missing.
+/// * The newest ended rollout does not count towards their space. Failed rollouts and those that can be undone get it
+///   first. Then the top folder that uses the most loses its oldest ones; the first key decides the folder.
+///
 /// This package is internal and can change in any release.
 package dev.rumor.state.rollout;
