@@ -19,8 +19,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -34,7 +36,7 @@ final class Connection implements AutoCloseable {
     /// If a read waits for new data, the daemon sends an empty reply after this time.
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
-    private static final byte[] PREFACE = "RUMC".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] PREFACE = "RUMC".getBytes(StandardCharsets.US_ASCII);
 
     /// An HTTP response starts with these four bytes, which the client reads as the length of a frame.
     private static final int HTTP_LENGTH = 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P';
@@ -56,7 +58,7 @@ final class Connection implements AutoCloseable {
     private volatile boolean isBeforeRelease05;
     private volatile VersionsReply versions = VersionsReply.getDefaultInstance();
 
-    /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
+    /// @param socket the TCP or Unix socket; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
     private Connection(Address address, Duration timeout, Socket socket, Socket data) throws IOException {
         this.address = address;
@@ -72,7 +74,7 @@ final class Connection implements AutoCloseable {
         IOException first = null;
         for (InetAddress each : resolve(address)) {
             try {
-                Connection connection = open(address, new InetSocketAddress(each, address.port()), options, true);
+                Connection connection = open(address, each, options);
                 connection.sendVersion(identity);
                 return connection;
             } catch (IOException e) {
@@ -93,6 +95,18 @@ final class Connection implements AutoCloseable {
         } catch (UnknownHostException e) {
             throw RumorException.unreachable(ErrorCode.UNREACHABLE, "cannot reach " + address + ": unknown host", e);
         }
+    }
+
+    private static Connection open(Address address, InetAddress host, ConnectOptions options) throws IOException {
+        Optional<Path> token =
+                options.credentials() == null ? Optional.empty() : options.credentials().localTokenOf(address, host);
+        Optional<Socket> local = token.isEmpty()
+                ? Optional.empty()
+                : UnixSocket.open(token.get(), Math.toIntExact(options.timeout().toMillis()));
+        if (local.isEmpty()) {
+            return open(address, new InetSocketAddress(host, address.port()), options, true);
+        }
+        return new Connection(address, options.timeout(), local.get(), local.get());
     }
 
     private static Connection open(Address address, InetSocketAddress target, ConnectOptions options, boolean mayRetry)

@@ -4,9 +4,12 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Token;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Identifies a client to nodes that use security, and lets the client recognise these nodes. The client reads the
@@ -78,10 +81,27 @@ public final class Credentials {
 
     /// Local tokens apply only to the ports of their nodes.
     boolean appliesTo(Address address) {
-        return !isLocal
-                || load().tokens().stream()
-                        .flatMap(each -> each.node().stream())
-                        .anyMatch(node -> node.port() == address.port());
+        return !isLocal || !tokensOfPort(address.port()).isEmpty();
+    }
+
+    /// The file of the local token whose node has this address on this host. Empty if several tokens name the port,
+    /// because only a handshake shows which of their nodes has it.
+    Optional<Path> localTokenOf(Address address, InetAddress resolved) throws IOException {
+        List<Token> tokens = isLocal ? tokensOfPort(address.port()) : List.of();
+        if (tokens.size() != 1) {
+            return Optional.empty();
+        }
+        String host = tokens.get(0).node().orElseThrow().host();
+        boolean isNamed = host.equals(address.host()) || host.equals(resolved.getHostAddress());
+        return isNamed && (resolved.isLoopbackAddress() || NetworkInterface.getByInetAddress(resolved) != null)
+                ? tokens.get(0).file()
+                : Optional.empty();
+    }
+
+    private List<Token> tokensOfPort(int port) {
+        return load().tokens().stream()
+                .filter(each -> each.node().isPresent() && each.node().get().port() == port)
+                .toList();
     }
 
     Loaded load() {

@@ -31,8 +31,8 @@ final class WarmUpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROGRAM",
-            description = "The program and its arguments. RUMOR_NODE contains the address of the node."
-                    + " With --secured, RUMOR_TOKEN_FILE contains the path of a token.")
+            description = "The program and its arguments. RUMOR_DATA_DIR contains the data directory"
+                    + " of the node. Without --secured, RUMOR_NODE contains its address.")
     private List<String> program = List.of();
 
     @Option(
@@ -56,7 +56,7 @@ final class WarmUpCommand implements Callable<Integer> {
             node.rumor().ready().join();
             Path token = data.path().resolve("n1").resolve(Token.LOCAL_FILE);
             if (!program.isEmpty()) {
-                return runProgram(node, token);
+                return runProgram(node);
             }
             runStatus(node, token);
             return 0;
@@ -84,13 +84,13 @@ final class WarmUpCommand implements Callable<Integer> {
         return DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 
-    private int runProgram(DaemonNode node, Path token) throws IOException, InterruptedException {
+    private int runProgram(DaemonNode node) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(program).inheritIO();
-        // A certificate of the user would conflict with the token.
-        builder.environment().keySet().removeIf(name -> name.startsWith("RUMOR_CLIENT_"));
-        builder.environment().put("RUMOR_NODE", node.rumor().address().toString());
-        if (isSecured) {
-            builder.environment().put("RUMOR_TOKEN_FILE", token.toString());
+        // The node and the credentials of the user would replace those of the data directory.
+        builder.environment().keySet().removeIf(name -> name.matches("RUMOR_(CLIENT_.*|TOKEN_FILE|NODE)"));
+        builder.environment().put("RUMOR_DATA_DIR", node.rumor().dataDir().orElseThrow().toString());
+        if (!isSecured) {
+            builder.environment().put("RUMOR_NODE", node.rumor().address().toString());
         }
         return builder.start().waitFor();
     }

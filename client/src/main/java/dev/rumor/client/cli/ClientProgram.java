@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.HiddenArguments;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.security.Token;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -27,7 +28,11 @@ public final class ClientProgram {
 
     /// Ignores failures, because a handshake can time out on a busy machine.
     private static void warmUp() {
-        run("status");
+        // Only a named token uses TLS.
+        run("status", "--token-file", System.getenv("RUMOR_DATA_DIR") + "/" + Token.LOCAL_FILE);
+        run("set", "key", "value");
+        run("get", "key");
+        run("list");
         run("members");
         run("members", "--json");
         // Without a record, `tail` would wait forever.

@@ -61,16 +61,18 @@ public final class Token {
     private final byte[] seed;
     private final Trust trust;
     private final Optional<Address> node;
+    private final Optional<Path> file;
 
-    private Token(String name, byte[] seed, Trust trust, Optional<Address> node) {
+    private Token(String name, byte[] seed, Trust trust, Optional<Address> node, Optional<Path> file) {
         this.name = name;
         this.seed = seed;
         this.trust = trust;
         this.node = node;
+        this.file = file;
     }
 
     public static Token generate(String name, Trust trust) {
-        return new Token(Rights.parseName(name), Encoding.random(), trust, Optional.empty());
+        return new Token(Rights.parseName(name), Encoding.random(), trust, Optional.empty(), Optional.empty());
     }
 
     /// @throws IOException with a sentence for the user
@@ -85,7 +87,8 @@ public final class Token {
                     Rights.parseName(value(lines, "name")),
                     Encoding.parseKey(value(lines, "key")),
                     new Trust(values(lines, "server").toList(), authorities, value(lines, "cluster")),
-                    values(lines, "node").findFirst().map(Address::parse));
+                    values(lines, "node").findFirst().map(Address::parse),
+                    Optional.of(file));
         } catch (IllegalArgumentException | CertificateException invalid) {
             String cause = Stream.of("name", "key")
                     .filter(field -> value(lines, field).isEmpty())
@@ -124,11 +127,11 @@ public final class Token {
     }
 
     public Token withTrust(Trust other) {
-        return new Token(name, seed, other, node);
+        return new Token(name, seed, other, node, Optional.empty());
     }
 
     public Token withNode(Address address) {
-        return new Token(name, seed, trust, Optional.of(address));
+        return new Token(name, seed, trust, Optional.of(address), Optional.empty());
     }
 
     public String name() {
@@ -142,6 +145,11 @@ public final class Token {
     /// The address of the node if this is its local token.
     public Optional<Address> node() {
         return node;
+    }
+
+    /// The file from which this token was read.
+    public Optional<Path> file() {
+        return file;
     }
 
     /// The bytes of the Ed25519 key. A node uses them instead of [#key], which would load a second library.

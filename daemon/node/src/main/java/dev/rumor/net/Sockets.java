@@ -1,6 +1,8 @@
 package dev.rumor.net;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.security.LocalSocket;
+import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Errors.NativeIoException;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
@@ -65,6 +67,9 @@ public final class Sockets {
 
     /// The address with an IP address instead of a host name. Does not query a name server.
     public static String text(SocketAddress address) {
+        if (address instanceof DomainSocketAddress) {
+            return LocalSocket.FILE; // the end of the client has no name
+        }
         return address instanceof InetSocketAddress inet && !inet.isUnresolved()
                 ? new Address(inet.getAddress().getHostAddress(), inet.getPort()).toString()
                 : String.valueOf(address);
@@ -77,6 +82,9 @@ public final class Sockets {
 
     /// Whether the program at the other end of a connection runs on this host.
     public static boolean isSameHost(SocketAddress local, SocketAddress remote) {
+        if (local instanceof DomainSocketAddress) {
+            return true;
+        }
         return local instanceof InetSocketAddress own
                 && remote instanceof InetSocketAddress other
                 && (other.getAddress().isLoopbackAddress() || other.getAddress().equals(own.getAddress()));

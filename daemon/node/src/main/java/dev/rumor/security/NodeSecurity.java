@@ -154,6 +154,16 @@ public final class NodeSecurity implements Authenticator {
         return localToken;
     }
 
+    /// A client that has the local token.
+    public Identity localClient() {
+        return new Identity(false, List.of(localKey.clone()), List.of(), Instant.now());
+    }
+
+    /// The directory of the local token; empty for an ephemeral node.
+    public Optional<Path> dataDir() {
+        return options.dataDir();
+    }
+
     private Optional<Token> savedLocalToken() {
         try {
             return options.dataDir().isEmpty()

@@ -1,11 +1,16 @@
 package dev.rumor.tcp;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.security.LocalSocket;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.tcp.channel.AuthenticationHandler;
 import dev.rumor.tcp.channel.Channels;
+import dev.rumor.tcp.channel.EventLoops;
 import dev.rumor.tcp.channel.PendingConnections;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,9 +20,13 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 
-/// Accepts the TCP connections of peers and clients.
+/// Accepts the connections of peers and clients.
 final class Listener {
 
     private static final int BACKLOG = 1_024;
@@ -28,7 +37,7 @@ final class Listener {
     private static final int MAX_ACCEPTED_PER_ITERATION = PendingConnections.MAX_PENDING / 2;
 
     private final Channels channels;
-    private Channel server;
+    private final List<Channel> servers = new ArrayList<>();
 
     Listener(Channels channels) {
         this.channels = channels;
@@ -40,28 +49,59 @@ final class Listener {
     /// @param clients receives the connections of clients
     /// @throws IOException with a sentence for the user
     InetSocketAddress bind(Address address, Consumer<Channel> peers, Consumer<Channel> clients) throws IOException {
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(channels.loop())
+        ChannelFuture bound = bootstrap(channel -> detectProtocol(channel, channels.security(), peers, clients))
                 .channel(channels.transport().serverChannel())
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .bind(Sockets.resolve(address));
+        if (!bound.awaitUninterruptibly().isSuccess()) {
+            throw Sockets.listenFailure(address, bound.cause());
+        }
+        add(bound.channel());
+        return (InetSocketAddress) bound.channel().localAddress();
+    }
+
+    /// Also binds the [LocalSocket] of a secured node, if the system permits it.
+    void bindLocal(Path dataDir, Consumer<Channel> clients, Logger log) {
+        if (channels.transport() != EventLoops.Transport.EPOLL) {
+            return;
+        }
+        Path file = dataDir.resolve(LocalSocket.FILE);
+        try {
+            byte[] greeting = LocalSocket.greeting();
+            ServerBootstrap bootstrap = bootstrap(channel -> {
+                AuthenticationHandler.setIdentity(channel, channels.security().localClient());
+                detectProtocol(channel, null, Channel::close, clients);
+                channel.writeAndFlush(Unpooled.wrappedBuffer(greeting));
+            });
+            add(SocketFile.bind(bootstrap, file));
+        } catch (IOException e) {
+            log.info("commands on this host use TLS, which is slower: cannot create {}: {}", file, e.getMessage());
+        }
+    }
+
+    private ServerBootstrap bootstrap(Consumer<Channel> accepted) {
+        return new ServerBootstrap()
+                .group(channels.loop())
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, acceptLimit())
                 .option(ChannelOption.AUTO_READ, false)
                 .childHandler(Channels.initializer(channel -> {
                     if (!channels.add(channel)) {
                         channel.close();
                     }
-                    channel.pipeline()
-                            .addLast(new ProtocolDetector(
-                                    channels.security(), channels::dataReceived, peers, clients, channels.drops()));
+                    accepted.accept(channel);
                 }));
-        ChannelFuture bound = bootstrap.bind(Sockets.resolve(address));
-        server = bound.channel();
-        if (!bound.awaitUninterruptibly().isSuccess()) {
-            throw Sockets.listenFailure(address, bound.cause());
-        }
+    }
+
+    private void detectProtocol(
+            Channel channel, NodeSecurity security, Consumer<Channel> peers, Consumer<Channel> clients) {
+        channel.pipeline()
+                .addLast(new ProtocolDetector(security, channels::dataReceived, peers, clients, channels.drops()));
+    }
+
+    private void add(Channel server) {
         server.pipeline().addLast(new AcceptFailureHandler());
-        return (InetSocketAddress) server.localAddress();
+        servers.add(server);
     }
 
     /// Disables `respectMaybeMoreData`, because it would accept only one connection per iteration: it evaluates
@@ -74,14 +114,12 @@ final class Listener {
     }
 
     void startAccepting() {
-        server.config().setAutoRead(true);
+        servers.forEach(each -> each.config().setAutoRead(true));
     }
 
     /// Does not close accepted connections.
     void stopAccepting() {
-        if (server != null) {
-            server.close();
-        }
+        servers.forEach(Channel::close);
     }
 
     /// Counts failures to accept a connection. Netty retries after one second.

@@ -249,7 +249,7 @@ public final class TcpHost implements NodeLoop {
         TcpHost host = new TcpHost(options, loops);
         try {
             host.address = host.listener.bind(options.listen(), host::acceptPeer, host.clients::accepted);
-            host.saveLocalToken();
+            host.admitLocalCommands();
             host.identity = new SavedIdentity(options.keys().history().directory(), host.log);
             host.node = options.node().apply(host.address);
             host.queries = host.newQueries();
@@ -329,12 +329,13 @@ public final class TcpHost implements NodeLoop {
         Handover.move(channel, accepted, channels, peers::accepted);
     }
 
-    private void saveLocalToken() throws IOException {
+    private void admitLocalCommands() throws IOException {
         if (options.security() != null) {
             String host = address.getAddress().isAnyLocalAddress()
                     ? "127.0.0.1"
                     : options.listen().host();
             options.security().saveLocalToken(new Address(host, address.getPort()));
+            options.security().dataDir().ifPresent(directory -> listener.bindLocal(directory, clients::accepted, log));
         }
     }
 

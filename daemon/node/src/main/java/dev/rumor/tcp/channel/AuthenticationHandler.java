@@ -59,6 +59,11 @@ public final class AuthenticationHandler extends ChannelDuplexHandler {
         return channel.attr(IDENTITY).get();
     }
 
+    /// For a connection whose other side the operating system has checked.
+    public static void setIdentity(Channel channel, Identity other) {
+        channel.attr(IDENTITY).set(other);
+    }
+
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         unsent = new PendingWriteQueue(context);
