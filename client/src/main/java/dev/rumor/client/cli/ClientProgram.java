@@ -19,6 +19,9 @@ public final class ClientProgram {
 
     /// @param arguments the name of a command in [ClientCommands], and the arguments of the command
     public static void main(String[] arguments) {
+        // Otherwise, picocli searches for Groovy, and initialises the classes of converters that no option uses.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
@@ -30,8 +33,8 @@ public final class ClientProgram {
     private static void warmUp() {
         // Only a named token uses TLS.
         run("status", "--token-file", System.getenv("RUMOR_DATA_DIR") + "/" + Token.LOCAL_FILE);
-        run("set", "key", "value");
-        run("get", "key");
+        run("set", WARM_UP, "value");
+        run("get", WARM_UP);
         run("list");
         run("members");
         run("members", "--json");

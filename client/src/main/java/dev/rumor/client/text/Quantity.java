@@ -51,7 +51,7 @@ public final class Quantity {
         String value = UserText.value(text);
         Matcher part = DURATION_PART.matcher(value);
         if (part.matches() && isSmallInteger(part.group(1))) {
-            return Optional.of(unit(part.group(2)).getDuration().multipliedBy(Long.parseLong(part.group(1))));
+            return Optional.of(Duration.of(Long.parseLong(part.group(1)), unit(part.group(2))));
         }
         part.reset();
         BigDecimal millis = BigDecimal.ZERO;
@@ -67,7 +67,7 @@ public final class Quantity {
     }
 
     /// Such a number fits into a `long` with each unit. It needs no [BigDecimal], which delays the start of a program
-    /// because its class computes large tables.
+    /// because its class computes large tables. [Duration#multipliedBy] uses it too.
     private static boolean isSmallInteger(String number) {
         return number.length() <= 6 && number.indexOf('.') < 0;
     }

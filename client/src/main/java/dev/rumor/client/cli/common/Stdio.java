@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 
@@ -123,8 +125,21 @@ public final class Stdio {
         return line.toString().strip().toLowerCase(Locale.ROOT).matches("y|yes");
     }
 
-    /// Runs the program `test`, because Java cannot check a single stream.
+    /// Java cannot check a single stream. In the usual cases, Linux shows the answer faster than a process can start.
     private static boolean isTerminal(int descriptor) {
+        try {
+            Path stream = Path.of("/proc/self/fd/" + descriptor);
+            String target = Files.readSymbolicLink(stream).toString();
+            if (target.startsWith("pipe:") || target.equals("/dev/null") || Files.isRegularFile(stream)) {
+                return false;
+            }
+            return target.startsWith("/dev/pts/") || runTerminalTest(descriptor);
+        } catch (IOException otherSystem) {
+            return runTerminalTest(descriptor);
+        }
+    }
+
+    private static boolean runTerminalTest(int descriptor) {
         try {
             Process test = new ProcessBuilder("test", "-t", String.valueOf(descriptor))
                     .inheritIO()
