@@ -25,6 +25,7 @@ public final class IdleHeap {
     private static final int INTERVALS_BETWEEN_COLLECTIONS = 15;
 
     private static final long MIN_GROWTH_BYTES = 8 << 20;
+    private static final int TIGHT_FREE_PERCENT = 10;
 
     /// What this class needs from the JVM.
     interface Heap {
@@ -32,6 +33,9 @@ public final class IdleHeap {
         long allocated();
 
         long size();
+
+        /// Whether the collector adds only a little free space to a full heap.
+        void setTight(boolean isTight);
 
         /// The objects that have survived collections, including those that have died since.
         long oldBytes();
@@ -71,6 +75,7 @@ public final class IdleHeap {
         long before = allocated;
         allocated = heap.allocated();
         boolean isBusy = allocated - before >= IDLE_BYTES;
+        heap.setTight(!isBusy && heap.oldBytes() <= MAX_OLD_BYTES);
         wasBusy |= isBusy;
         if (intervalsToWait > 0) {
             intervalsToWait--;
@@ -90,6 +95,16 @@ public final class IdleHeap {
         private static final String MAX_FREE = "MaxHeapFreeRatio";
 
         private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        private final HotSpotDiagnosticMXBean options =
+                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        private final int usualFreePercent = Integer.parseInt(options.getVMOption(MIN_FREE).getValue());
+
+        /// By default, G1 enlarges a heap by two thirds right after it has shrunk, and garbage slowly fills this space.
+        @Override
+        public void setTight(boolean isTight) {
+            int percent = isTight ? Math.min(usualFreePercent, TIGHT_FREE_PERCENT) : usualFreePercent;
+            options.setVMOption(MIN_FREE, String.valueOf(percent));
+        }
 
         @Override
         public long allocated() {

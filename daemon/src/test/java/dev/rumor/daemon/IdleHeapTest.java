@@ -9,6 +9,7 @@ class IdleHeapTest {
     private static final long MIB = 1 << 20;
 
     private static final class TestHeap implements IdleHeap.Heap {
+        private boolean isTight;
         private long allocated;
         private long size = 200 * MIB;
         private long old = 10 * MIB;
@@ -22,6 +23,11 @@ class IdleHeapTest {
         @Override
         public long size() {
             return size;
+        }
+
+        @Override
+        public void setTight(boolean isTight) {
+            this.isTight = isTight;
         }
 
         @Override
@@ -55,6 +61,17 @@ class IdleHeapTest {
             pass(100, 1_000);
             assertThat(heap.collections).isEqualTo(load);
         }
+    }
+
+    @Test
+    void onlyASmallIdleHeapIsTight() {
+        pass(1, 0);
+        assertThat(heap.isTight).isTrue();
+        pass(1, 5 * MIB);
+        assertThat(heap.isTight).isFalse();
+        heap.old = 150 * MIB;
+        pass(1, 0);
+        assertThat(heap.isTight).isFalse();
     }
 
     @Test
