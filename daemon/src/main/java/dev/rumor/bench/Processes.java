@@ -63,7 +63,7 @@ public final class Processes implements AutoCloseable {
     }
 
     /// Runs a program until its end.
-    void run(List<String> program, String... arguments) throws IOException, InterruptedException {
+    public void run(List<String> program, String... arguments) throws IOException, InterruptedException {
         Process process = start(program, Redirect.DISCARD, arguments);
         if (process.waitFor() != 0) {
             throw new IOException("'" + String.join(" ", arguments) + "' exited with code " + process.exitValue() + ": "

@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             HttpReadersTrial.class,
             TokenCostTrial.class,
             JobCostTrial.class,
+            HostCostTrial.class,
             UsageCostTrial.class,
             WriteCostTrial.class
         })
