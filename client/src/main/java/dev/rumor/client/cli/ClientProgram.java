@@ -3,7 +3,9 @@ package dev.rumor.client.cli;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.HiddenArguments;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Token;
+import dev.rumor.proto.client.v2.ClientRequest;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -22,11 +24,18 @@ public final class ClientProgram {
         // Otherwise, picocli searches for Groovy, and initialises the classes of converters that no option uses.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
+        new Thread(ClientProgram::prepareConnection, "rumor-start").start();
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
             System.exit(run(HiddenArguments.reveal(arguments)));
         }
+    }
+
+    /// Initialises the security providers and protobuf on a second core, while picocli reads the command line.
+    private static void prepareConnection() {
+        Encoding.random();
+        ClientRequest.getDefaultInstance();
     }
 
     /// Ignores failures, because a handshake can time out on a busy machine.
