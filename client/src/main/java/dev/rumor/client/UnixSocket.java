@@ -32,14 +32,27 @@ final class UnixSocket extends Socket {
     /// A channel copies all offered bytes at each attempt, even if it can transfer only a few.
     private static final int MAX_TRANSFER_BYTES = 128 << 10;
 
-    private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-    private final Selector readable = Selector.open();
-    private final Selector writable = Selector.open();
+    private final SocketChannel channel;
+    private final Selector readable;
+    private final Selector writable;
     private volatile int timeoutMillis;
 
-    private UnixSocket(int timeoutMillis) throws IOException {
+    private UnixSocket(SocketChannel channel, int timeoutMillis) throws IOException {
         super((SocketImpl) null);
         this.timeoutMillis = timeoutMillis;
+        this.channel = channel;
+        Selector first = null;
+        try {
+            first = Selector.open();
+            this.writable = Selector.open();
+        } catch (IOException e) {
+            channel.close();
+            if (first != null) {
+                first.close();
+            }
+            throw e;
+        }
+        this.readable = first;
     }
 
     /// Connects, and sends the preface.
@@ -48,7 +61,12 @@ final class UnixSocket extends Socket {
     /// @return empty unless the owner of this file listens next to it, in the network namespace of this process
     /// @throws SocketTimeoutException if the node hangs; its port would not answer either
     static Optional<Socket> open(Path token, int timeoutMillis) throws IOException {
-        UnixSocket socket = new UnixSocket(timeoutMillis);
+        UnixSocket socket;
+        try {
+            socket = new UnixSocket(SocketChannel.open(StandardProtocolFamily.UNIX), timeoutMillis);
+        } catch (IOException | UnsupportedOperationException forbidden) {
+            return Optional.empty(); // for example by RestrictAddressFamilies of systemd
+        }
         try {
             if (socket.connectToOwnerOf(token)) {
                 socket.getOutputStream().write(Connection.PREFACE);

@@ -233,7 +233,7 @@ public final class FailureDetector {
 
     public void unlinked(Peer peer) {
         watches.unlinked(peer);
-        sender.unlinked(peer);
+        sender.forget(peer);
         inquiries.unlinked(peer);
         newNeighbours.remove(peer);
         wake();
@@ -472,7 +472,7 @@ public final class FailureDetector {
         if (!changes.lost().isEmpty() || !changes.reached().isEmpty()) {
             verdicts.adjustDeadlines(graph.reachable());
             if (!isOverloaded()) {
-                inquiries.reachabilityChanged();
+                inquiries.reachabilityChanged(!changes.reached().isEmpty());
             }
         }
         if (!changes.lost().isEmpty()) {

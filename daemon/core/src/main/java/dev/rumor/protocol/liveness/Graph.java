@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import dev.rumor.protocol.log.Hash;
 import java.util.ArrayDeque;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
@@ -37,7 +38,7 @@ final class Graph {
 
     private final Clock clock;
     private final Vertex self;
-    private final Vertices vertices = new Vertices();
+    private final Vertices vertices;
     private final Set<Vertex> neighbours = new LinkedHashSet<>();
 
     /// The vertices that have a new report or a new watch since the last [#update].
@@ -60,6 +61,7 @@ final class Graph {
 
     Graph(Origin origin, Clock clock) {
         this.clock = clock;
+        this.vertices = new Vertices(Hash.combine(Hash.of(origin), clock.now()));
         this.self = vertex(origin);
         self.isReachable = true;
         self.parent = self;

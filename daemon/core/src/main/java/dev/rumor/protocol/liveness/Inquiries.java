@@ -27,7 +27,8 @@ final class Inquiries {
     private static final int MAX_NAMED = 4;
 
     /// @param wasReachable whether this node reached the suspect when the peer asked
-    private record Question(Peer peer, Origin suspect, boolean wasReachable) {}
+    /// @param hasOthers whether the peer can have suspects that it has not named
+    private record Question(Peer peer, Origin suspect, boolean wasReachable, boolean hasOthers) {}
 
     private final Clock clock;
     private final Timing timing;
@@ -67,7 +68,7 @@ final class Inquiries {
         } else {
             for (Origin suspect : suspects) {
                 if (open.size() < MAX_OPEN) {
-                    open.put(new Question(peer, suspect, graph.isReachable(suspect)), clock.now() + timing.suspicion());
+                    open.put(new Question(peer, suspect, graph.isReachable(suspect), suspects.size() == MAX_NAMED), clock.now() + timing.suspicion());
                 }
             }
         }
@@ -89,7 +90,7 @@ final class Inquiries {
 
     /// Answers again if a suspect has become reachable. If this node has lost a suspect only after the question, it
     /// asks its own peers at once, because its regular inquiry would be too late for the peer.
-    void reachabilityChanged() {
+    void reachabilityChanged(boolean hasReachedSome) {
         expire();
         Set<Peer> answered = new LinkedHashSet<>();
         Set<Origin> lost = new LinkedHashSet<>();
@@ -98,12 +99,16 @@ final class Inquiries {
                 Long end = open.remove(question);
                 if (question.wasReachable) {
                     lost.add(question.suspect);
-                    open.putIfAbsent(new Question(question.peer, question.suspect, false), end);
-                } else if (!question.peer.isFull() && answered.add(question.peer)) {
-                    reports.sendRecent(question.peer, List.of());
+                    open.putIfAbsent(new Question(question.peer, question.suspect, false, question.hasOthers), end);
+                } else {
+                    answered.add(question.peer);
                 }
             }
+            if (hasReachedSome && question.hasOthers) {
+                answered.add(question.peer);
+            }
         }
+        answered.stream().filter(peer -> !peer.isFull()).forEach(peer -> reports.sendRecent(peer, List.of()));
         ask(List.copyOf(lost));
     }
 

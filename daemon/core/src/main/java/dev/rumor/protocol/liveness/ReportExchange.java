@@ -152,7 +152,7 @@ final class ReportExchange {
         if (authenticity == Network.Authenticity.AUTHENTIC) {
             unverified.remove(report.origin());
             graph.put(report);
-        } else if (unverified.size() < MAX_UNVERIFIED || unverified.contains(report.origin())) {
+        } else if (unverified.size() < MAX_UNVERIFIED && !graph.vertices().collides(report.origin()) || unverified.contains(report.origin())) {
             unverified.add(report.origin());
             graph.put(report);
         }

@@ -48,6 +48,10 @@ final class ReportRequests {
             wanted.add(id);
             if (open.size() < MAX_OPEN) {
                 List<Offer> waiting = request == null ? new ArrayList<>() : request.waiting;
+                if (peer.isFull()) {
+                    waiting.removeIf(each -> each.peer == peer);
+                    waiting.add(new Offer(peer, id));
+                }
                 open.putLast(origin, new Request(id, clock.now() + timing.step(), waiting));
             }
         }
@@ -59,9 +63,12 @@ final class ReportRequests {
         while (clock.now() >= alarm()) {
             Map.Entry<Integer, Request> oldest = open.pollFirstEntry();
             List<Offer> waiting = oldest.getValue().waiting;
-            waiting.removeIf(each -> !lacks(each.id) || !canAsk(each.peer));
+            waiting.removeIf(each -> !lacks(each.id) || network.peer(each.peer.origin()) != each.peer);
             if (!waiting.isEmpty()) {
                 Offer next = waiting.removeFirst();
+                if (next.peer.isFull()) {
+                    waiting.add(next);
+                }
                 wanted.computeIfAbsent(next.peer, _ -> new ArrayList<>()).add(next.id);
                 open.put(oldest.getKey(), new Request(next.id, clock.now() + timing.step(), waiting));
             }
@@ -74,12 +81,10 @@ final class ReportRequests {
         return vertices.covering(id) == null;
     }
 
-    private boolean canAsk(Peer peer) {
-        return network.peer(peer.origin()) == peer && !peer.isFull();
-    }
+    
 
     private void send(Peer peer, List<Long> ids) {
-        if (!ids.isEmpty() && canAsk(peer)) {
+        if (!ids.isEmpty() && !peer.isFull()) {
             network.send(List.of(peer), new ReportIds(ReportIds.Purpose.REQUEST, ids));
         }
     }

@@ -1,5 +1,7 @@
 package dev.rumor.protocol.liveness;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import dev.rumor.protocol.log.Hash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -71,7 +73,7 @@ final class ReportSender {
         return holders;
     }
 
-    void unlinked(Peer peer) {
+    void forget(Peer peer) {
         recentSentAt.remove(peer);
         holders.forget(peer);
     }
@@ -156,12 +158,12 @@ final class ReportSender {
         if (clock.now() < alarm()) {
             return;
         }
-        List<Vertex> due = new ArrayList<>();
+        Set<Vertex> due = new LinkedHashSet<>();
         while (!unoffered.isEmpty() && clock.now() >= unoffered.element().offerAt) {
             due.addAll(unoffered.remove().news);
         }
         nextOffer = clock.now() + timing.step() / 4;
-        watches.peers().forEach(peer -> offer(peer, due));
+        watches.peers().forEach(peer -> offer(peer, List.copyOf(due)));
     }
 
     long alarm() {
@@ -226,7 +228,9 @@ final class ReportSender {
     }
 
     void requested(Peer peer, List<Long> ids) {
-        if (!peer.isFull()) {
+        if (peer.isFull()) {
+            forget(peer); // so that its next inquiry gets the offers again
+        } else {
             List<Vertex> found = ids.stream()
                     .map(graph.vertices()::covering)
                     .filter(Objects::nonNull)

@@ -15,6 +15,13 @@ final class Vertices {
     private @Nullable Vertex[] slots = new Vertex[16];
     private int size;
 
+    /// Members choose their origins, but must not be able to choose their slots.
+    private final long salt;
+
+    Vertices(long salt) {
+        this.salt = salt;
+    }
+
     @Nullable
     Vertex get(Origin origin) {
         return slots[slotOf(origin)];
@@ -35,15 +42,31 @@ final class Vertices {
         return vertex;
     }
 
-    /// The vertex whose report [covers][Report#covers] this id, or null.
+    /// The vertex whose report [covers][Report#covers] this id, or null. If several origins have its hash, only the
+    /// exact id counts, so that one of them cannot hide the reports of another one.
     @Nullable
     Vertex covering(long id) {
-        for (int slot = home(Report.originHashOf(id)); ; slot = next(slot)) {
-            Vertex vertex = slots[slot];
-            if (vertex == null || vertex.report != null && vertex.report.covers(id)) {
+        int hash = Report.originHashOf(id);
+        Vertex newer = null;
+        int origins = 0;
+        for (int slot = home(hash); slots[slot] instanceof Vertex vertex; slot = next(slot)) {
+            if (vertex.report != null && vertex.report.id() == id) {
                 return vertex;
             }
+            newer = vertex.report != null && vertex.report.covers(id) ? vertex : newer;
+            origins += vertex.origin.hashCode() == hash ? 1 : 0;
         }
+        return origins == 1 ? newer : null;
+    }
+
+    /// Whether another origin has the same hash.
+    boolean collides(Origin origin) {
+        for (int slot = home(origin.hashCode()); slots[slot] instanceof Vertex vertex; slot = next(slot)) {
+            if (vertex.origin.hashCode() == origin.hashCode() && !vertex.origin.equals(origin)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void remove(Vertex vertex) {
@@ -81,7 +104,7 @@ final class Vertices {
     }
 
     private int home(int originHash) {
-        return (int) Hash.combine(originHash, slots.length) & slots.length - 1;
+        return (int) Hash.combine(salt + slots.length, originHash) & slots.length - 1;
     }
 
     private int next(int slot) {

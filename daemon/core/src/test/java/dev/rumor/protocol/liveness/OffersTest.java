@@ -97,6 +97,19 @@ class OffersTest {
     }
 
     @Test
+    void aRequestWaitsWhileItsLinkIsFull() {
+        cluster.isFull = true;
+        cluster.detector.received(cluster, ids(Purpose.OFFER, spare));
+        cluster.run(ofMillis(600));
+        assertThat(cluster.sentIds).isEmpty();
+
+        cluster.isFull = false;
+        cluster.run(ofSeconds(1));
+
+        assertThat(cluster.sentIds.get(cluster)).containsExactly(ids(Purpose.REQUEST, spare));
+    }
+
+    @Test
     void aPeerThatWithholdsAReportOnlyDelaysIt() {
         cluster.detector.received(parent, ids(Purpose.OFFER, spare));
         cluster.detector.received(cluster, ids(Purpose.OFFER, spare));

@@ -33,6 +33,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final Map<Peer, List<Message.ReportIds>> sentIds = new HashMap<>();
     Heartbeat lastHeartbeat;
     boolean isNeighbourSlow;
+    boolean isFull;
     List<Peer> tree = List.of();
     List<Origin> dialled = List.of();
     private final List<Origin> others;
@@ -208,6 +209,6 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public boolean isFull() {
-        return false;
+        return isFull;
     }
 }

@@ -12,7 +12,7 @@ import dev.rumor.protocol.cluster.Report;
 
 class VerticesTest {
 
-    private final Vertices vertices = new Vertices();
+    private final Vertices vertices = new Vertices(1);
 
     private static Report report(Origin origin, long version) {
         return new Report(origin, version, Report.Phase.RUNNING, List.of(), "");
@@ -46,6 +46,18 @@ class VerticesTest {
         assertThat(vertices.covering(report(origin, (1L << 32) - 5).id())).isSameAs(vertex);
         assertThat(vertices.covering(report(origin, (1L << 32) + 6).id())).isNull();
         assertThat(vertices.covering(report(origin, (1L << 32) + 3_000_000_000L).id())).isNull();
+    }
+
+    @Test
+    void anOriginWithTheSameHashHidesNoReport() {
+        Origin victim = new Origin("a", 31);
+        Origin other = new Origin("b", 0);
+        vertices.getOrCreate(victim).report = report(victim, 1);
+        assertThat(vertices.collides(other)).isTrue();
+
+        vertices.getOrCreate(other).report = report(other, 50_000);
+
+        assertThat(vertices.covering(report(victim, 2).id())).isNull();
     }
 
     @Test
