@@ -38,10 +38,17 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     }
 
     public KeyManager[] keyManagers() throws GeneralSecurityException, IOException {
+        return keyManagers(List.of(this));
+    }
+
+    /// TLS uses the key whose algorithm the other side prefers.
+    public static KeyManager[] keyManagers(List<CertifiedKey> keys) throws GeneralSecurityException, IOException {
         // The store exists only in memory. PKCS #12 would spend time on encrypting the key.
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry("own", key, new char[0], chain.toArray(new X509Certificate[0]));
+        for (CertifiedKey each : keys) {
+            store.setKeyEntry("own " + store.size(), each.key, new char[0], each.chain.toArray(new X509Certificate[0]));
+        }
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, new char[0]);
         return factory.getKeyManagers();

@@ -3,10 +3,14 @@ package dev.rumor.security;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Handshake;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.interfaces.EdECKey;
 import java.util.List;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -20,6 +24,12 @@ final class TlsContext extends SslContext {
 
     private static final List<String> CIPHER_SUITES = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
 
+    /// The signatures of TLS 1.3. In the order of the JDK, a peer would choose its slow key for clients.
+    private static final String[] ED25519_FIRST = """
+            ed25519 ed448 ecdsa_secp256r1_sha256 ecdsa_secp384r1_sha384 ecdsa_secp521r1_sha512
+            rsa_pss_rsae_sha256 rsa_pss_rsae_sha384 rsa_pss_rsae_sha512 rsa_pss_pss_sha256 rsa_pss_pss_sha384
+            rsa_pss_pss_sha512 rsa_pkcs1_sha256 rsa_pkcs1_sha384 rsa_pkcs1_sha512""".split("\\s");
+
     /// Strangers can fill the cache, and a session can contain 32 KiB of certificates.
     private static final int MAX_SESSIONS = 64;
 
@@ -32,12 +42,14 @@ final class TlsContext extends SslContext {
 
     private final SSLContext context;
     private final Role role;
+    private final boolean prefersEd25519;
 
-    TlsContext(Role role, CertifiedKey own, TrustManager[] trust) throws IOException {
+    TlsContext(Role role, List<CertifiedKey> own, TrustManager[] trust) throws IOException {
         this.role = role;
+        this.prefersEd25519 = own.getFirst().key() instanceof EdECKey;
         try {
             context = SSLContext.getInstance("TLS");
-            context.init(own.keyManagers(), trust, null);
+            context.init(CertifiedKey.keyManagers(own), trust, null);
         } catch (GeneralSecurityException e) {
             throw new SSLException(e.getMessage(), e);
         }
@@ -58,6 +70,22 @@ final class TlsContext extends SslContext {
         return configure(context.createSSLEngine(host, port));
     }
 
+    /// For a handshake whose expensive steps run on the executor.
+    @Override
+    protected SslHandler newHandler(ByteBufAllocator buffers, boolean startTls, Executor executor) {
+        Executor withProvider = step -> executor.execute(() -> HandshakeProvider.SCOPE.run(step));
+        return new SslHandler(newEngine(buffers), startTls, withProvider) {
+            /// The first message of a client needs a new key, which TLS does not leave to the executor.
+            @Override
+            public void channelActive(ChannelHandlerContext channel) throws Exception {
+                HandshakeProvider.SCOPE.call(() -> {
+                    super.channelActive(channel);
+                    return null;
+                });
+            }
+        };
+    }
+
     private SSLEngine configure(SSLEngine engine) {
         engine.setUseClientMode(isClient());
         engine.setEnabledProtocols(new String[] {Handshake.TLS_VERSION});
@@ -67,6 +95,9 @@ final class TlsContext extends SslContext {
             // By default, the JDK also generates a key for P-256, which no node chooses.
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setNamedGroups(new String[] {"x25519"});
+            if (prefersEd25519) {
+                parameters.setSignatureSchemes(ED25519_FIRST);
+            }
             engine.setSSLParameters(parameters);
         }
         return engine;

@@ -38,17 +38,19 @@ record TlsMaterial(
 
     static TlsMaterial ofSecret(Path file, CertifiedKey https) throws IOException {
         ClusterSecrets secrets = ClusterSecrets.read(file);
-        // Every host that connects receives this certificate, so it contains no name.
-        CertifiedKey own = SelfSigned.generate(List.of());
+        // Every host that connects receives one of these certificates, so they contain no name.
+        CertifiedKey own = SelfSigned.generateEd25519();
+        // Not every TLS library of a client supports Ed25519.
+        CertifiedKey forClients = SelfSigned.generate(List.of());
         return new TlsMaterial(
                 secrets.privateKeys().stream().map(NodeKey::new).toList(),
                 secrets.privateKeysOfComments().stream().map(NodeKey::new).toList(),
                 secrets.warnings(),
                 List.of(),
                 new byte[0],
-                accepting(own),
+                accepting(List.of(own, forClients)),
                 connecting(own),
-                new TlsContext(Role.SERVER, https, new TrustManager[0]),
+                new TlsContext(Role.SERVER, List.of(https), new TrustManager[0]),
                 https.chain());
     }
 
@@ -62,14 +64,15 @@ record TlsMaterial(
                 throw new CertificateException("the certificate is for node '" + owner + "', not for '" + name + "'");
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
-            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, own, trustManagers(authorities));
+            SslContext https =
+                    new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, List.of(own), trustManagers(authorities));
             return new TlsMaterial(
                     List.of(),
                     List.of(),
                     List.of(),
                     authorities,
                     admission,
-                    accepting(own),
+                    accepting(List.of(own)),
                     connecting(own),
                     https,
                     own.chain());
@@ -93,12 +96,12 @@ record TlsMaterial(
     // In the following contexts, TLS checks only that the other side has the key of its certificate.
     // Authentication checks the certificate itself before any data is exchanged, and can explain a refusal.
 
-    private static SslContext accepting(CertifiedKey own) throws IOException {
+    private static SslContext accepting(List<CertifiedKey> own) throws IOException {
         return new TlsContext(
                 Role.SERVER_WITH_CLIENT_CERTIFICATES, own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
     }
 
     private static SslContext connecting(CertifiedKey own) throws IOException {
-        return new TlsContext(Role.CLIENT, own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
+        return new TlsContext(Role.CLIENT, List.of(own), InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
     }
 }

@@ -73,7 +73,7 @@ class AuthorityTest extends SecuredNodes {
             Path pem = authority.issue(file("other.pem"), owner);
             CertifiedKey key = CertifiedKey.read(pem, pem);
             SslContext context = new TlsContext(
-                    TlsContext.Role.CLIENT, key, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
+                    TlsContext.Role.CLIENT, List.of(key), InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
             assertThatThrownBy(() -> authenticate(openTls(node, context), stranger))
                     .hasMessageContaining("not for a node of cluster 'default'");
         }
@@ -100,7 +100,7 @@ class AuthorityTest extends SecuredNodes {
         assertThatThrownBy(() -> credentials("n2", files)).hasMessageContaining("lacks serverAuth");
         SslContext context = new TlsContext(
                 TlsContext.Role.CLIENT,
-                CertifiedKey.read(pem, pem),
+                List.of(CertifiedKey.read(pem, pem)),
                 InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
         assertThatThrownBy(() -> authenticate(openTls(node, context), peer)).hasMessageContaining("lacks serverAuth");
     }
