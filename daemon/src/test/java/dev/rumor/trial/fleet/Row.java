@@ -103,7 +103,11 @@ enum Row {
             FLEET,
             "all are killed and started, on one core",
             OverloadRows::massStart,
-            Target.of("stable after 60 s", 60.0)),
+            Target.relative(
+                    "stable after 60 s, and twice the time without a secret",
+                    2,
+                    cell -> new Cell(cell.row(), Variant.OPEN),
+                    60.0)),
     REPLACE(FLEET, "all are replaced under writes, the oldest first", ChangeRows::replaceAll, NO_LOSS),
     RESIZE(FLEET, "the size crosses 64 and 72 under writes", ChangeRows::resize, NO_LOSS);
 

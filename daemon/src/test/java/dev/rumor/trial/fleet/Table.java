@@ -90,13 +90,18 @@ final class Table {
         if (!outcome.isCorrect()) {
             return Verdict.MISSED;
         }
-        boolean isRelative = target.reference().isPresent();
-        if (!checksFigures && !target.limits().isEmpty()
-                || isRelative && reference(cell).isEmpty()) {
+        boolean isRelative = target.reference().filter(select -> !select.apply(cell).equals(cell)).isPresent();
+        if (!checksFigures && (isRelative || !target.limits().isEmpty())) {
             return Verdict.NOT_COMPARED;
         }
-        List<Double> figures = isRelative ? ratio(cell).stream().toList() : outcome.figures();
-        return target.allows(figures) ? Verdict.MET : Verdict.MISSED;
+        if (!target.allows(outcome.figures())) {
+            return Verdict.MISSED;
+        }
+        if (isRelative && reference(cell).isEmpty()) {
+            return Verdict.NOT_COMPARED;
+        }
+        boolean isMet = !isRelative || ratio(cell).filter(each -> each <= target.maxRatio()).isPresent();
+        return isMet ? Verdict.MET : Verdict.MISSED;
     }
 
     private Optional<Outcome> reference(Cell cell) {

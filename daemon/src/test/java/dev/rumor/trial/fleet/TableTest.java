@@ -29,6 +29,17 @@ class TableTest {
     }
 
     @Test
+    void aTargetCanHaveARatioAndALimit() {
+        table.put(Row.MASS_START, Variant.SECURED, Outcome.correct("61 s", 61.0));
+        assertThat(table.hasMissedTarget()).isTrue();
+        table.put(Row.MASS_START, Variant.OPEN, Outcome.correct("10 s", 10.0));
+        table.put(Row.MASS_START, Variant.SECURED, Outcome.correct("21 s", 21.0));
+        assertThat(table.hasMissedTarget()).isTrue();
+        table.put(Row.MASS_START, Variant.SECURED, Outcome.correct("20 s", 20.0));
+        assertThat(table.lines().getLast()).endsWith("| yes |");
+    }
+
+    @Test
     void eachFigureHasItsLimit() {
         table.put(Row.IDLE, Variant.OPEN, Outcome.correct("idle", 1.9, 0.6));
         assertThat(table.hasMissedTarget()).isTrue();
