@@ -8,18 +8,24 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param path the part of the URL before a key
 /// @param query the part of the URL after a key, with which `GET` returns only the value
+/// @param credentials the header that each request needs, followed by CRLF; empty without security
 @NullMarked
-public record KeyServer(String name, ProcessHandle process, Address address, String path, String query) {
+public record KeyServer(
+        String name, ProcessHandle process, Address address, String path, String query, String credentials) {
 
     private static final int POLL_MILLIS = 5;
 
     public static KeyServer withRoutesOfRumor(String name, ProcessHandle process, Address address) {
-        return new KeyServer(name, process, address, "/v1/keys/", "");
+        return new KeyServer(name, process, address, "/v1/keys/", "", "");
+    }
+
+    public KeyServer withBearer(String bearer) {
+        return new KeyServer(name, process, address, path, query, "Authorization: Bearer " + bearer + "\r\n");
     }
 
     /// @param headers each followed by CRLF
     public String request(String method, String target, String headers) {
-        return method + " " + target + " HTTP/1.1\r\nHost: " + address + "\r\n" + headers + "\r\n";
+        return method + " " + target + " HTTP/1.1\r\nHost: " + address + "\r\n" + credentials + headers + "\r\n";
     }
 
     public String getRequest(String key) {

@@ -35,7 +35,9 @@ record Agents(List<KeyServer> api, List<Address> dns, List<Address> metrics) {
     static Agents startRumor(Processes processes, int count, Function<String, Map<String, String>> settings)
             throws Exception {
         Agents agents = new Agents(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        Map<String, String> shared = new HashMap<>(Map.of("http", "127.0.0.1:0"));
+        // As with Consul, the clients need no token.
+        Map<String, String> shared =
+                new HashMap<>(Map.of("http", "127.0.0.1:0", "consul-loopback-rights", "admin", "metrics-open", "true"));
         for (int k = 1; k <= count; k++) {
             String name = "n" + k;
             List<Integer> ports = ConsulServers.freePorts(2);
@@ -46,7 +48,8 @@ record Agents(List<KeyServer> api, List<Address> dns, List<Address> metrics) {
             all.putAll(Map.of("name", name, "consul-http", api.toString(), "dns", dns.toString()));
             Processes.Daemon daemon = processes.startDaemon(all);
             shared.putIfAbsent("seeds", daemon.address().toString());
-            agents.api.add(new KeyServer("Rumor " + name, daemon.process().toHandle(), api, "/v1/kv/", "?raw&stale"));
+            agents.api.add(
+                    new KeyServer("Rumor " + name, daemon.process().toHandle(), api, "/v1/kv/", "?raw&stale", ""));
             agents.dns.add(dns);
             agents.metrics.add(daemon.http().orElseThrow());
             secondsUntil(

@@ -19,6 +19,7 @@ record BaselineRows(List<KeyServer> rumor, List<KeyServer> baseline, Rounds roun
         return List.of(
                 compare("`GET`", 10, cluster -> RequestRows.gets(cluster.getFirst(), value)),
                 compare("`PUT` of " + clients + " keys", 50, cluster -> RequestRows.puts(cluster, clients)),
+                compare("`PUT` of 1 key", 5, cluster -> RequestRows.puts(cluster, 1)),
                 compare("`PUT` of " + clients * KEYS_PER_CLIENT + " keys", 16, BaselineRows::spreadPuts));
     }
 

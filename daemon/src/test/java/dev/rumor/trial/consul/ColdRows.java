@@ -25,7 +25,11 @@ import java.util.stream.Stream;
 ///
 /// @param settings returns the settings of a daemon for its data directory
 record ColdRows(
-        Processes processes, Function<Path, Map<String, String>> settings, ConsulServers consul, Rounds rounds) {
+        Processes processes,
+        Function<Path, Map<String, String>> settings,
+        String bearer,
+        ConsulServers consul,
+        Rounds rounds) {
 
     private static final String KEY = "first/key";
 
@@ -108,7 +112,8 @@ record ColdRows(
             Stream<String> options = all.entrySet().stream().map(each -> "--" + each.getKey() + "=" + each.getValue());
             String[] arguments = Stream.concat(Stream.of("daemon"), options).toArray(String[]::new);
             Process process = processes.start(processes.rumor(), Redirect.DISCARD, arguments);
-            servers.add(KeyServer.withRoutesOfRumor("the daemon " + name, process.toHandle(), http));
+            servers.add(KeyServer.withRoutesOfRumor("the daemon " + name, process.toHandle(), http)
+                    .withBearer(bearer));
         }
         return servers;
     }

@@ -5,6 +5,8 @@ import dev.rumor.bench.KeyServer;
 import dev.rumor.bench.LoadConnection;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Address;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.security.TestAuthority;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +26,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Starts a cluster of Consul servers. They use only loopback, and contact no other host.
-record ConsulServers(Path program, String version) {
+///
+/// @param encryption the configuration that encrypts the gossip, and requires TLS between the servers
+record ConsulServers(Path program, String version, Path encryption) {
 
     private static final Pattern VERSION = Pattern.compile("Consul v([0-9]+\\.[0-9]+\\.[0-9]+)");
     private static final int PORTS_PER_SERVER = 3;
@@ -48,6 +53,16 @@ record ConsulServers(Path program, String version) {
         log_level = "warn"
         """;
 
+    private static final String ENCRYPTION = """
+            encrypt = "%s"
+            ca_file = "%s"
+            cert_file = "%3$s"
+            key_file = "%3$s"
+            verify_incoming_rpc = true
+            verify_outgoing = true
+            verify_server_hostname = true
+            """;
+
     static Optional<Path> inPath() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "consul"))
@@ -59,13 +74,22 @@ record ConsulServers(Path program, String version) {
         return Files.isRegularFile(file) && Files.isExecutable(file);
     }
 
-    static ConsulServers of(Path program, Processes processes) throws IOException {
+    static ConsulServers of(Path program, Processes processes) throws Exception {
         Process process = processes.start(command(program), Redirect.PIPE, "version");
         Matcher version = VERSION.matcher(process.inputReader().readAllAsString());
         if (!version.find()) {
             throw new IOException("'" + program + " version' did not print a version of Consul");
         }
-        return new ConsulServers(program, version.group(1));
+        return new ConsulServers(program, version.group(1), writeEncryption(processes.directory()));
+    }
+
+    private static Path writeEncryption(Path directory) throws Exception {
+        TestAuthority authority = new TestAuthority();
+        String config = ENCRYPTION.formatted(
+                Base64.getEncoder().encodeToString(Encoding.random()),
+                Files.writeString(directory.resolve("consul-ca.pem"), authority.markedPem()),
+                authority.issueForHost(directory.resolve("consul.pem"), "server.dc1.consul", 1));
+        return Files.writeString(directory.resolve("encryption.hcl"), config);
     }
 
     /// Only the variable disables the update check for all commands.
@@ -107,9 +131,10 @@ record ConsulServers(Path program, String version) {
                     Redirect.DISCARD,
                     "agent",
                     "-config-file=" + config,
+                    "-config-file=" + encryption,
                     "-data-dir=" + directory.resolve(name));
             Address address = Address.parse("127.0.0.1:" + own.get(0));
-            servers.add(new KeyServer("Consul " + name, process.toHandle(), address, "/v1/kv/", "?raw&stale"));
+            servers.add(new KeyServer("Consul " + name, process.toHandle(), address, "/v1/kv/", "?raw&stale", ""));
             started.add(process);
         }
         String leader = "";

@@ -3,6 +3,8 @@ package dev.rumor.trial.consul;
 import dev.rumor.bench.HttpDaemons;
 import dev.rumor.bench.KeyServer;
 import dev.rumor.bench.Processes;
+import dev.rumor.client.security.Token;
+import dev.rumor.trial.AdminFiles;
 import dev.rumor.trial.MachineDescription;
 import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
@@ -29,6 +31,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// Prints the tables of keys over HTTP and of services for docs/reference/performance.md.
+///
+/// Both clusters encrypt the traffic between their servers. The clients use plain HTTP, like programs on the same host.
 @Command(
         name = "consul",
         description = "Compare keys or services with Consul and bare Netty. Fails if a target is missed.")
@@ -118,6 +122,8 @@ public final class ConsulTrial implements Callable<Integer> {
     private CommandSpec spec;
 
     private Processes processes;
+    private AdminFiles admin;
+    private String bearer;
     private ConsulServers consulServers;
     private List<KeyServer> rumor;
     private List<KeyServer> consul;
@@ -125,13 +131,15 @@ public final class ConsulTrial implements Callable<Integer> {
     private ManyKeysRows manyKeys;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws Exception {
         checkOptions();
         long start = System.nanoTime();
         ScratchDirectory scratch = ScratchDirectory.of("consul");
         processes = new Processes(List.of(launcher.toAbsolutePath().toString()), scratch.path());
         // The hook also runs after Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(scratch)));
+        admin = AdminFiles.create(scratch.path());
+        bearer = Token.read(admin.token()).bearer();
         PrintWriter out = spec.commandLine().getOut();
         try {
             out.println(versions() + "; " + MachineDescription.of(scratch.path()));
@@ -190,7 +198,7 @@ public final class ConsulTrial implements Callable<Integer> {
     }
 
     /// The first command also lets the launcher build the program.
-    private String versions() throws IOException {
+    private String versions() throws Exception {
         Process process = processes.start(processes.rumor(), Redirect.PIPE, "--version");
         String version =
                 process.inputReader().readAllAsString().lines().findFirst().orElse("");
@@ -245,8 +253,8 @@ public final class ConsulTrial implements Callable<Integer> {
         Rounds rounds = new Rounds(roundCount, Duration.ofNanos((long) (seconds * 1e9)));
         return switch (part) {
             case BASELINE -> compareWithBaseline(rounds);
-            case START -> new ColdRows(processes, this::daemonSettings, consulServers, rounds).start();
-            case COLD -> new ColdRows(processes, this::daemonSettings, consulServers, rounds).put();
+            case START -> new ColdRows(processes, this::daemonSettings, bearer, consulServers, rounds).start();
+            case COLD -> new ColdRows(processes, this::daemonSettings, bearer, consulServers, rounds).put();
             case RECOVERY -> recovery();
             case IDLE -> new MemoryRows(rumor(), consul()).idle();
             case WATCHER_MEMORY -> new WatcherRows(rumor(), watchers, rounds).memory(processes);
@@ -269,8 +277,7 @@ public final class ConsulTrial implements Callable<Integer> {
         Path directory = Files.createTempDirectory(processes.directory(), "baseline");
         try (Processes other = new Processes(List.of(baseline.toAbsolutePath().toString()), directory)) {
             Runtime.getRuntime().addShutdownHook(new Thread(other::close));
-            List<KeyServer> older = HttpDaemons.start(other, SERVERS, name -> daemonSettings(directory.resolve(name)));
-            return new BaselineRows(rumor(), older, rounds).measure();
+            return new BaselineRows(rumor(), startDaemons(other), rounds).measure();
         }
     }
 
@@ -290,14 +297,21 @@ public final class ConsulTrial implements Callable<Integer> {
 
     private List<KeyServer> rumor() throws IOException, InterruptedException {
         if (rumor == null) {
-            Path directory = Files.createTempDirectory(processes.directory(), "rumor");
-            rumor = HttpDaemons.start(processes, SERVERS, name -> daemonSettings(directory.resolve(name)));
+            rumor = startDaemons(processes);
         }
         return rumor;
     }
 
+    private List<KeyServer> startDaemons(Processes build) throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory(build.directory(), "rumor");
+        return HttpDaemons.start(build, SERVERS, name -> daemonSettings(directory.resolve(name))).stream()
+                .map(each -> each.withBearer(bearer))
+                .toList();
+    }
+
     private Map<String, String> daemonSettings(Path data) {
-        Map<String, String> all = new HashMap<>(settings);
+        Map<String, String> all = new HashMap<>(admin.settings());
+        all.putAll(settings);
         all.putAll(Map.of("data-dir", data.toString(), "listen", "127.0.0.1:0"));
         return all;
     }
@@ -320,7 +334,8 @@ public final class ConsulTrial implements Callable<Integer> {
         if (manyKeys == null) {
             stopServers();
             Path directory = Files.createTempDirectory(processes.directory(), "list");
-            ManyKeysRows started = new ManyKeysRows(processes, processes.startDaemon(daemonSettings(directory)), keys);
+            Processes.Daemon daemon = processes.startDaemon(daemonSettings(directory));
+            ManyKeysRows started = new ManyKeysRows(processes, daemon, admin.token(), keys);
             started.fill();
             manyKeys = started;
         }

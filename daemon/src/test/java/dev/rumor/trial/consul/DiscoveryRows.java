@@ -143,7 +143,7 @@ record DiscoveryRows(Agents.Pair agents, Rounds rounds) {
 
     private static Measurement latency(Agents cluster, String query) {
         KeyServer last = cluster.api().getLast();
-        KeyServer reader = new KeyServer(last.name(), last.process(), last.address(), last.path(), query);
+        KeyServer reader = new KeyServer(last.name(), last.process(), last.address(), last.path(), query, "");
         return duration -> RequestRows.blockedLatency(cluster.api().getFirst(), reader, duration);
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// A daemon with many keys: the time to list them, and the bytes that it writes to save a few changes.
 ///
 /// @param daemon it has no keys before [#fill]
-record ManyKeysRows(Processes processes, Processes.Daemon daemon, int keys) {
+record ManyKeysRows(Processes processes, Processes.Daemon daemon, Path token, int keys) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int MAX_ROUNDS = 3;
@@ -110,8 +110,8 @@ record ManyKeysRows(Processes processes, Processes.Daemon daemon, int keys) {
     /// Returns the time of the command in seconds.
     private double run(Duration limit, Redirect output, String... arguments) throws IOException, InterruptedException {
         String command = "'rumor " + String.join(" ", arguments) + "'";
-        String[] all = Stream.concat(Stream.of(arguments), Stream.of("--node=" + daemon.address()))
-                .toArray(String[]::new);
+        Stream<String> options = Stream.of("--node=" + daemon.address(), "--token-file=" + token);
+        String[] all = Stream.concat(Stream.of(arguments), options).toArray(String[]::new);
         long start = System.nanoTime();
         Process process = processes.start(processes.rumor(), output, all);
         if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
