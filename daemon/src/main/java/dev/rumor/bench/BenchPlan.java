@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 /// @param security whether to compare Rumor with a secret to Rumor without security, and not to bare Netty
 /// @param processes whether each node of Rumor is a daemon in a separate process
 /// @param backlog the number of records that a new member has to fetch
+/// @param retainedInMemory the size of the log of a node without a disk, in bytes
 public record BenchPlan(
         int nodes,
         int payload,
@@ -29,7 +30,8 @@ public record BenchPlan(
         boolean disk,
         boolean security,
         boolean processes,
-        int backlog) {
+        int backlog,
+        long retainedInMemory) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
@@ -40,15 +42,16 @@ public record BenchPlan(
     private static final int MAX_WINDOW_BYTES = 4 << 20;
     private static final long MAX_OVERHEAD_BYTES = 150;
     private static final long RETAINED_ON_DISK = 256 << 20;
-    private static final long RETAINED_IN_MEMORY = 16 << 20;
+    
+    /// Lets 25 nodes fit into the heap.
+    public static final long SMALL_LOG_BYTES = 16 << 20;
 
-    /// The size of the log that each node of Rumor keeps: the default on disk, and less in memory, so that 25
-    /// nodes fit into the heap.
+    /// The size of the log that each node of Rumor keeps.
     public long retainBytes() {
         if (loads.equals(List.of(LoadType.CATCH_UP))) {
             return RETAINED_ON_DISK + backlog * (payload + MAX_OVERHEAD_BYTES);
         }
-        return disk ? RETAINED_ON_DISK : RETAINED_IN_MEMORY;
+        return disk ? RETAINED_ON_DISK : retainedInMemory;
     }
 
     /// The settings of a node of Rumor, without its seeds.
@@ -67,7 +70,18 @@ public record BenchPlan(
 
     BenchPlan only(LoadType load) {
         return new BenchPlan(
-                nodes, payload, rate, warmUp, duration, rounds, List.of(load), disk, security, processes, backlog);
+                nodes,
+                payload,
+                rate,
+                warmUp,
+                duration,
+                rounds,
+                List.of(load),
+                disk,
+                security,
+                processes,
+                backlog,
+                retainedInMemory);
     }
 
     /// The loads that run on Rumor and on bare Netty.

@@ -225,7 +225,8 @@ final class BenchCommand implements Callable<Integer> {
                 options.get(DISK),
                 security,
                 options.get(PROCESSES) || loads.contains(LoadType.HTTP),
-                (int) Math.ceilDiv(options.get(BACKLOG), options.get(PAYLOAD)));
+                (int) Math.ceilDiv(options.get(BACKLOG), options.get(PAYLOAD)),
+                BenchPlan.SMALL_LOG_BYTES);
     }
 
     private static void checkHeap(ConfigSources options) {

@@ -25,7 +25,8 @@ class BenchReportTest {
             false,
             false,
             false,
-            1);
+            1,
+                BenchPlan.SMALL_LOG_BYTES);
     private static final List<Round> ROUNDS =
             List.of(round(400_000, 1_000_000, 0), round(500_000, 1_000_000, 0), round(600_000, 2_000_000, 0));
 
@@ -75,7 +76,8 @@ class BenchReportTest {
                 false,
                 false,
                 false,
-                1);
+                1,
+                BenchPlan.SMALL_LOG_BYTES);
         Map<Metric, Double> ofRumor = Map.of(
                 Metric.IDLE_CPU, 0.1, Metric.MEMORY, 80.0 * (1 << 20), Metric.STATUS, 120.0, Metric.BROADCAST, 160.0);
         Map<Metric, Double> ofEmptyJvm =

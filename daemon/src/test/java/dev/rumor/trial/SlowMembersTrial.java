@@ -52,7 +52,8 @@ final class SlowMembersTrial implements Callable<Integer> {
             false,
             false,
             false,
-            0);
+            0,
+                BenchPlan.SMALL_LOG_BYTES);
 
     @Option(names = "--seconds", paramLabel = "S", description = "Duration of the flood (${DEFAULT-VALUE}).")
     private int seconds = 600;

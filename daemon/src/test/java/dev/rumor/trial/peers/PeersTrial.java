@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -45,7 +46,7 @@ public final class PeersTrial implements Callable<Integer> {
 
     private static final Load SMALL_FLOOD =
             new Load(LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED));
-    private static final Load LARGE_FLOOD = new Load(LoadType.FLOOD, 1024, List.of(Metric.DELIVERIES));
+    private static final Load LARGE_FLOOD = new Load(LoadType.FLOOD, 1024, SMALL_FLOOD.metrics);
     private static final Load PACED = new Load(LoadType.PACED, 64, List.of(Metric.P50, Metric.P99, Metric.CPU));
 
     private record Load(LoadType type, int payload, List<Metric> metrics) {}
@@ -99,6 +100,12 @@ public final class PeersTrial implements Callable<Integer> {
             paramLabel = "S",
             description = "Duration of each flood; the paced load takes twice as long (${DEFAULT-VALUE}).")
     private int seconds = 2;
+
+    @Option(names = "--warm-up", paramLabel = "S", description = "Load before each measurement (half its duration).")
+    private Optional<Integer> warmUpSeconds = Optional.empty();
+
+    @Option(names = "--log", paramLabel = "MIB", description = "Size of each log in memory (${DEFAULT-VALUE}).")
+    private long logMebibytes = BenchPlan.SMALL_LOG_BYTES >> 20;
 
     @Option(names = "--nats-server", paramLabel = "FILE", description = "The program of NATS (${DEFAULT-VALUE}).")
     private Path natsServer = Path.of("/usr/sbin/nats-server");
@@ -217,14 +224,15 @@ public final class PeersTrial implements Callable<Integer> {
                 nodes,
                 load.payload,
                 isWarmUp ? WARM_UP_RATE : RATE,
-                isWarmUp ? duration : duration.dividedBy(2),
+                isWarmUp ? duration : warmUpSeconds.map(Duration::ofSeconds).orElse(duration.dividedBy(2)),
                 duration,
                 rounds,
                 List.of(load.type),
                 peer == Peer.RUMOR_DISK || peer == Peer.RUMOR_FULL_LOG,
                 false,
                 false,
-                0);
+                0,
+                logMebibytes << 20);
     }
 
     private BenchCluster start(Peer peer, BenchPlan plan, DeliveryChecker deliveries)
