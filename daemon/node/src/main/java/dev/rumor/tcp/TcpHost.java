@@ -52,6 +52,7 @@ import dev.rumor.tcp.channel.Handover;
 import dev.rumor.tcp.channel.PendingConnections;
 import dev.rumor.tcp.clients.ClientConnections;
 import dev.rumor.tcp.peers.CrossZoneBytes;
+import dev.rumor.tcp.peers.KeyPacing;
 import dev.rumor.tcp.peers.NodeSignatures;
 import dev.rumor.tcp.peers.PeerConnection;
 import dev.rumor.tcp.peers.PeerConnections;
@@ -139,6 +140,7 @@ public final class TcpHost implements NodeLoop {
     private final Listener listener;
     private final Store store;
     private final Function<Effect.AppendOwn, Run> encoder;
+    private final KeyPacing pacing;
     private final Backpressure backpressure;
     private final PeerConnections peerConnections;
     private final PeerManager peers;
@@ -219,6 +221,7 @@ public final class TcpHost implements NodeLoop {
         CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
         this.peerConnections =
                 new PeerConnections(channels, options.observer(), zones, backpressure, this::handshakeFields);
+        this.pacing = new KeyPacing(options.name());
         this.encoder = options.security() == null
                 ? own -> RunCodec.withChecksum(RunCodec.encode(own))
                 : new NodeSignatures(options.security(), options.cluster())::encode;
@@ -743,7 +746,7 @@ public final class TcpHost implements NodeLoop {
         subscriptions.logs().setAppended(run);
     }
 
-    /// Reports the runs as sent as soon as they are in the send buffers. If a buffer is full, the node gets
+    /// Reports the runs as sent when they are in the send buffers. If a buffer is full, the node gets
     /// [Event.SendBufferFull] first, and sends no more.
     private void sendRuns(Effect.SendRuns send) {
         store.read(
@@ -759,7 +762,14 @@ public final class TcpHost implements NodeLoop {
             post(() -> handle(new Event.NotSent(send.reference())));
         } else {
             peerConnections.send(send.links(), new Message.Runs(send.delivery(), runs));
-            post(() -> handle(new Event.Sent(send.reference(), runs.getLast().end())));
+            Event sent = new Event.Sent(send.reference(), runs.getLast().end());
+            // Until this event, the node collects new runs for the next message.
+            long pause = pacing.sent(send, runs, now());
+            if (pause > 0) {
+                loop.schedule(() -> handle(sent), pause, TimeUnit.NANOSECONDS);
+            } else {
+                post(() -> handle(sent));
+            }
         }
     }
 

@@ -161,7 +161,7 @@ final class ReplicaHost implements ReplicaInputs {
 
     private boolean hasOnlyBroadcasts(Effect.Deliver deliver) {
         Run run = logs.appended(deliver.origin(), deliver.after(), deliver.upTo());
-        return run != null && RecordCodec.stateRecords(run).isEmpty();
+        return run != null && RecordCodec.countBroadcasts(run) == run.count();
     }
 
     /// Completes when a commit of the current state has ended.

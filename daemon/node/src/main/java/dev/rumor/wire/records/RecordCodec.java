@@ -136,12 +136,27 @@ public final class RecordCodec {
         return records;
     }
 
+    /// Counts the records that name no other kind than [StoredRecord#DATA], without decoding them.
+    public static int countBroadcasts(Run run) {
+        int count = 0;
+        int offset = 0;
+        for (int k = 0; k < run.count(); k++) {
+            count += hasKind(run, k, offset) ? 0 : 1;
+            offset += run.length(k);
+        }
+        return count;
+    }
+
+    private static boolean hasKind(Run run, int k, int offset) {
+        return run.length(k) > 0 && run.bytes()[offset] == KIND_TAG;
+    }
+
     /// Returns the records that change keys, including invalid ones.
     public static List<LoggedRecord> stateRecords(Run run) {
         List<LoggedRecord> records = List.of();
         int offset = 0;
         for (int k = 0; k < run.count(); k++) {
-            if (run.length(k) > 0 && run.bytes()[offset] == KIND_TAG) {
+            if (hasKind(run, k, offset)) {
                 records = records.isEmpty() ? new ArrayList<>() : records;
                 addStateRecord(run, k, offset, records);
             }
