@@ -51,7 +51,7 @@ public final class TlsPipe {
                 "n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
     }
 
-    private static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
+    static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
         for (ByteBuf data = from.readOutbound(); data != null; data = from.readOutbound()) {
             to.writeInbound(data);
         }
