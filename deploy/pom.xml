@@ -292,7 +292,7 @@
                 <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
                 </zip>
-                <!-- Rumor uses Bouncy Castle only for Curve25519 and to encode certificates, never its JCA provider. -->
+                <!-- Rumor uses Bouncy Castle only for Curve25519 and to encode certificates, not its JCA provider. -->
                 <zip destfile="${portable}/lib/bcprov-jdk18on-${bouncycastle.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/bcprov-jdk18on-${bouncycastle.version}.jar"
                               excludes="**/jcajce/provider/** **/jce/provider/** **/pqc/** **/crypto/engines/**"/>
