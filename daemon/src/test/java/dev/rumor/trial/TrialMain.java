@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
             MicroTrial.class,
             SlowMembersTrial.class,
             MemoryTrial.class,
+            BlockListTrial.class,
             ModelComparison.class,
             HttpReadersTrial.class,
             TokenCostTrial.class,
