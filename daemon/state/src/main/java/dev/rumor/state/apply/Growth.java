@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// @param bytes see [Limits#maxBytes]
 /// @param memory see [KeyEntry#memory]
 /// @param derived see [KeyEntry#derivedMemory()]
+/// @param saving see [KeyEntry#saving()]
 @NullMarked
-record Growth(long keys, long bytes, long memory, long derived) {
+record Growth(long keys, long bytes, long memory, long derived, long saving) {
 
-    static final Growth NONE = new Growth(0, 0, 0, 0);
+    static final Growth NONE = new Growth(0, 0, 0, 0, 0);
 
     /// Does not count a further writer of the key, so that every member can replace a value.
     ///
@@ -28,18 +29,21 @@ record Growth(long keys, long bytes, long memory, long derived) {
     static Growth of(Change change, Attributes ofRecord, @Nullable KeyEntry entry) {
         // The attributes of a delete disappear with its tombstone.
         Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
+        long saving = KeyEntry.saving(change.key(), change.value(), change.lifetime(), attributes);
         Growth added = new Growth(
                 change.value() == null ? 0 : 1,
                 KeyEntry.cost(change.key(), change.value(), attributes),
-                KeyEntry.memory(change.key(), change.value(), attributes),
-                KeyEntry.derivedMemory(change.key(), change.value()));
+                KeyEntry.memory(change.key(), change.value(), attributes) - saving,
+                KeyEntry.derivedMemory(change.key(), change.value()),
+                saving);
         return entry == null
                 ? added
                 : added.minus(new Growth(
                         entry.isTombstone() ? 0 : 1,
                         entry.cost(),
-                        KeyEntry.memory(entry.key(), entry.value(), entry.attributes()),
-                        entry.derivedMemory()));
+                        KeyEntry.memory(entry.key(), entry.value(), entry.attributes()) - entry.saving(),
+                        entry.derivedMemory(),
+                        entry.saving()));
     }
 
     /// The memory that a map needs in addition to apply a record of any member, without the part by which
@@ -69,14 +73,30 @@ record Growth(long keys, long bytes, long memory, long derived) {
     }
 
     Growth plus(Growth other) {
-        return new Growth(keys + other.keys, bytes + other.bytes, memory + other.memory, derived + other.derived);
+        return new Growth(
+                keys + other.keys,
+                bytes + other.bytes,
+                memory + other.memory,
+                derived + other.derived,
+                saving + other.saving);
     }
 
     Growth minus(Growth other) {
-        return new Growth(keys - other.keys, bytes - other.bytes, memory - other.memory, derived - other.derived);
+        return new Growth(
+                keys - other.keys,
+                bytes - other.bytes,
+                memory - other.memory,
+                derived - other.derived,
+                saving - other.saving);
     }
 
     Growth withoutShrinking() {
-        return new Growth(Math.max(0, keys), Math.max(0, bytes), Math.max(0, memory), Math.max(0, derived));
+        long grown = Math.max(0, memory);
+        return new Growth(
+                Math.max(0, keys),
+                Math.max(0, bytes),
+                grown,
+                Math.max(0, derived),
+                Math.max(0, memory + saving) - grown);
     }
 }

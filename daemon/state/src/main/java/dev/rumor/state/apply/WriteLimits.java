@@ -39,6 +39,7 @@ public final class WriteLimits {
     private long unfinishedMemory;
     private long unfinishedValueMemory;
     private long ownCapacity;
+    private boolean allowsOldRelease;
 
     private MemberHeaps others = MemberHeaps.NONE;
 
@@ -57,6 +58,21 @@ public final class WriteLimits {
         lastOthers = Map.entry(0L, heaps);
     }
 
+    /// @param allows whether a member runs a release before 0.5, or may return to one
+    public void setAllowsOldRelease(boolean allows) {
+        allowsOldRelease = allows;
+    }
+
+    /// The memory of the map that counts against the capacities. All members must agree on it, so the oldest release
+    /// decides.
+    public long memory() {
+        return map.entries().memory() + (allowsOldRelease ? map.entries().saving() : 0);
+    }
+
+    private long memory(Growth growth) {
+        return growth.memory() + (allowsOldRelease ? growth.saving() : 0);
+    }
+
     /// The smallest capacity that limits writes, and the name of its member; an empty name for this node.
     public Map.Entry<Long, String> smallest() {
         return smallest(map.entries().derivedMemory());
@@ -64,7 +80,7 @@ public final class WriteLimits {
 
     private Map.Entry<Long, String> smallest(long derived) {
         long own = ownCapacity + limits.withDerived(derived).capacity() - limits.capacity();
-        return lower(own, others(derived).capacity(map.entries().memory()));
+        return lower(own, others(derived).capacity(memory()));
     }
 
     private MemberHeaps others(long derived) {
@@ -91,7 +107,7 @@ public final class WriteLimits {
                 continue;
             }
             if (entry == null && change.value() == null) {
-                ofUnknownKeys += Growth.of(change, ofRecord, null).memory();
+                ofUnknownKeys += memory(Growth.of(change, ofRecord, null));
             } else {
                 growth = growth.plus(Growth.of(change, ofRecord, entry));
             }
@@ -104,9 +120,9 @@ public final class WriteLimits {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
         return findProblemOfMemory(
-                growth.memory(),
+                memory(growth),
                 ofUnknownKeys,
-                entries.memory() + total.memory(),
+                memory() + memory(total),
                 entries.derivedMemory() + total.derived());
     }
 
@@ -120,7 +136,7 @@ public final class WriteLimits {
             growth -= entry == null ? 0 : entry.memory();
             derived += KeyEntry.derivedMemory(draft.key(), draft.value()) - (entry == null ? 0 : entry.derivedMemory());
         }
-        return findProblemOfMemory(growth, 0, map.entries().memory() + reserved.memory() + growth, derived);
+        return findProblemOfMemory(growth, 0, memory() + memory(reserved) + growth, derived);
     }
 
     private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory, long derived) {
@@ -149,14 +165,15 @@ public final class WriteLimits {
     private String findProblemOfTombstones(long added, long memory, long derived) {
         Map.Entry<Long, String> tightest = lower(
                 limits.withDerived(derived).maxMemory(),
-                others(derived).maxMemory(map.entries().memory()));
+                others(derived).maxMemory(memory()));
         Map.Entry<Long, String> smallest = smallest(derived);
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
         long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
         long reserve = Limits.tombstoneReserve(maxMemory);
-        long tombstones = (long) map.entries().tombstones() * KeyEntry.TOMBSTONE_BYTES;
-        if (memory <= limit || tombstones + reserved.memory() + added <= reserve && memory <= maxMemory + reserve) {
+        long each = allowsOldRelease ? KeyEntry.TOMBSTONE_BYTES : KeyEntry.COMPACT_BYTES;
+        long tombstones = map.entries().tombstones() * each;
+        if (memory <= limit || tombstones + memory(reserved) + added <= reserve && memory <= maxMemory + reserve) {
             return "";
         }
         String member = (limit == ofMaxMemory ? tightest : smallest).getValue();

@@ -114,6 +114,14 @@ record MemberCapacities(
                 hasTooSmall && ownRank < STATING_MEMBERS);
     }
 
+    /// See `WriteLimits.memory`. The cluster version alone does not show this, because a lone node does not raise it.
+    static boolean allowsOldRelease(Status status) {
+        return status.clusterVersion().isBefore(ClusterVersion.V0_5)
+                && status.members().stream()
+                        .map(each -> ClusterVersion.allowedBy(each.member().software()))
+                        .anyMatch(allowed -> allowed.isBefore(ClusterVersion.V0_5));
+    }
+
     /// Release 0.3 states the lower one of the capacities of its heap and its free disk space. A full disk must not
     /// limit a writer, so such a member only causes a warning.
     private static MemberHeaps heaps(Status status, List<String> ignored) {

@@ -109,7 +109,7 @@ public final class MemoryShortage {
     boolean hasRoomFor(int factor) {
         return !isTooSmall()
                 && !others.hasTooSmall()
-                && context.map().entries().memory() < writeLimits.smallest().getKey() / factor;
+                && writeLimits.memory() < writeLimits.smallest().getKey() / factor;
     }
 
     public MapUsage usage() {
@@ -119,7 +119,7 @@ public final class MemoryShortage {
                 limits.withDerived(entries.derivedMemory()),
                 entries.keys(),
                 entries.cost(),
-                entries.memory(),
+                writeLimits.memory(),
                 smallest.getKey(),
                 smallest.getValue(),
                 isTooSmall() ? Math.max(neededMemory, others.heldMemory()) : 0);
@@ -178,6 +178,7 @@ public final class MemoryShortage {
         long capacity = limits.capacity();
         // The disk limits only the writes of this node, so the other members do not learn its size.
         writeLimits.setCapacities(Math.min(capacity, context.diskCapacity()), others.heaps());
+        writeLimits.setAllowsOldRelease(MemberCapacities.allowsOldRelease(status));
         warnOfExceededMembers(status);
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
         state(MemberCapacities.SPARE, limits.spare() == 0 ? "" : Long.toString(limits.spare()));
@@ -189,12 +190,12 @@ public final class MemoryShortage {
         state(MemberCapacities.DERIVED_MEMORY, derived == 0 ? "" : Long.toString(roundUp(derived)));
         state(
                 MemberCapacities.MEMORY,
-                statesMemory ? Long.toString(roundUp(context.map().entries().memory())) : "");
+                statesMemory ? Long.toString(roundUp(writeLimits.memory())) : "");
         stateShortage();
     }
 
     private void warnOfExceededMembers(Status status) {
-        long memory = context.map().entries().memory();
+        long memory = writeLimits.memory();
         List<String> names = MemberCapacities.exceededBy(
                 memory, context.map().entries().derivedMemory(), status, limits.ignoredMembers());
         List<String> added =

@@ -1,5 +1,7 @@
 package dev.rumor.state.entry;
 
+import java.util.Arrays;
+import java.util.function.ToLongFunction;
 import dev.rumor.protocol.log.Hash;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,87 +11,112 @@ import java.util.stream.Stream;
 /// An immutable sorted map of entries. A change returns a new map, which shares most of its nodes with the old
 /// one. Other threads can therefore read without locks, and always see all changes of a record or none.
 ///
-/// This is an AVL tree (Adelson-Velsky and Landis, 1962). Each node also knows the sums over its subtree.
+/// This is a B+ tree (Comer, "The Ubiquitous B-Tree", 1979), because a node for each entry would be larger than the
+/// entry. Each node also knows the sums over its subtree.
 public final class Entries {
 
-    public static final Entries EMPTY = new Entries();
+    public static final Entries EMPTY = node(new KeyEntry[0], null);
 
-    private final KeyEntry entry;
-    private final long entryHash;
-    private final Entries left;
-    private final Entries right;
-    private final int height;
-    private final int size;
-    private final int tombstones;
-    private final long cost;
-    private final long memory;
-    private final long derivedMemory;
-    private final long hash;
+    private static final int MAX_WIDTH = 32;
 
-    private Entries() {
-        entry = null;
-        entryHash = 0;
-        left = this;
-        right = this;
-        height = 0;
-        size = 0;
-        tombstones = 0;
-        cost = 0;
-        memory = 0;
-        derivedMemory = 0;
-        hash = 0;
+    /// Less than half, so that a key that comes and goes does not divide and join a node each time.
+    private static final int MIN_WIDTH = 12;
+
+    /// The entries of a leaf, or the first entry of each child.
+    private final KeyEntry[] entries;
+
+    /// Null in a leaf.
+    private final Entries[] children;
+
+    private final Sums sums;
+
+    private record Sums(int size, int tombstones, long cost, long memory, long saving, long derived, long hash) {
+        static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0, 0);
+
+        static Sums of(KeyEntry entry) {
+            return new Sums(
+                    1,
+                    entry.isTombstone() ? 1 : 0,
+                    entry.cost(),
+                    entry.memory(),
+                    entry.saving(),
+                    entry.derivedMemory(),
+                    Entries.hash(entry));
+        }
+
+        Sums replace(Sums removed, Sums added) {
+            return new Sums(
+                    size - removed.size + added.size,
+                    tombstones - removed.tombstones + added.tombstones,
+                    cost - removed.cost + added.cost,
+                    memory - removed.memory + added.memory,
+                    saving - removed.saving + added.saving,
+                    derived - removed.derived + added.derived,
+                    hash - removed.hash + added.hash);
+        }
     }
 
-    private Entries(KeyEntry entry, long entryHash, long entryMemory, long entryDerived, Entries left, Entries right) {
-        this.entry = entry;
-        this.entryHash = entryHash;
-        this.left = left;
-        this.right = right;
-        height = Math.max(left.height, right.height) + 1;
-        size = left.size + right.size + 1;
-        tombstones = left.tombstones + right.tombstones + (entry.isTombstone() ? 1 : 0);
-        cost = left.cost + right.cost + entry.cost();
-        memory = left.memory + right.memory + entryMemory;
-        derivedMemory = left.derivedMemory + right.derivedMemory + entryDerived;
-        hash = left.hash + right.hash + entryHash;
+    private Entries(KeyEntry[] entries, Entries[] children, Sums sums) {
+        this.entries = entries;
+        this.children = children;
+        this.sums = sums;
+    }
+
+    private static Entries node(KeyEntry[] entries, Entries[] children) {
+        Sums sums = Sums.NONE;
+        for (int k = 0; k < entries.length; k++) {
+            sums = sums.replace(Sums.NONE, children == null ? Sums.of(entries[k]) : children[k].sums);
+        }
+        return new Entries(entries, children, sums);
+    }
+
+    private static Entries parentOf(Entries[] children) {
+        KeyEntry[] first = new KeyEntry[children.length];
+        Arrays.setAll(first, k -> children[k].entries[0]);
+        return node(first, children);
     }
 
     int height() {
-        return height;
+        return children == null ? 1 : children[0].height() + 1;
     }
 
     public int size() {
-        return size;
+        return sums.size;
     }
 
     public int tombstones() {
-        return tombstones;
+        return sums.tombstones;
     }
 
     /// The number of entries that are not tombstones.
     public int keys() {
-        return size - tombstones;
+        return size() - tombstones();
     }
 
     /// The size of the entries, see [Limits#maxBytes].
     public long cost() {
-        return cost;
+        return sums.cost;
     }
 
     /// See [KeyEntry#memory].
     public long memory() {
-        return memory;
+        return sums.memory;
+    }
+
+    /// See [KeyEntry#saving()].
+    public long saving() {
+        return sums.saving;
     }
 
     /// See [KeyEntry#derivedMemory()].
     public long derivedMemory() {
-        return derivedMemory;
+        return sums.derived;
     }
 
     /// A hash of all keys and their writes. It does not depend on lifetimes, because nodes apply them at
     /// different times.
     public long hash() {
-        return hash;
+        return sums.hash;
     }
 
     /// The part of [#hash()] that this entry contributes.
@@ -101,56 +128,75 @@ public final class Entries {
 
     /// @param to see [KeyRange]
     public KeyRange range(String from, String to) {
-        long end = to.equals(KeyRange.OPEN) ? hash : hashBefore(to);
+        long end = to.equals(KeyRange.OPEN) ? hash() : hashBefore(to);
         return new KeyRange(from, to, end - hashBefore(from));
     }
 
-    private long hashBefore(String key) {
-        long sum = 0;
-        Entries node = this;
-        while (node != EMPTY) {
-            boolean isBefore = node.entry.key().compareTo(key) < 0;
-            sum += isBefore ? node.left.hash + node.entryHash : 0;
-            node = isBefore ? node.right : node.left;
+    /// The index of the last of [#entries] that does not follow the key, or -1.
+    private int floor(String key) {
+        int low = 0;
+        int high = entries.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entries[middle].key().compareTo(key) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
-        return sum;
+        return low - 1;
+    }
+
+    private boolean isAt(int index, String key) {
+        return index >= 0 && entries[index].key().equals(key);
+    }
+
+    private long sumBefore(String key, ToLongFunction<KeyEntry> ofEntry, ToLongFunction<Entries> ofChild) {
+        int index = floor(key);
+        long sum = 0;
+        for (int k = 0; k < index; k++) {
+            sum += children == null ? ofEntry.applyAsLong(entries[k]) : ofChild.applyAsLong(children[k]);
+        }
+        if (index < 0 || isAt(index, key)) {
+            return sum;
+        }
+        return children == null
+                ? sum + ofEntry.applyAsLong(entries[index])
+                : sum + children[index].sumBefore(key, ofEntry, ofChild);
+    }
+
+    private long hashBefore(String key) {
+        return sumBefore(key, entry -> hash(entry), child -> child.sums.hash);
     }
 
     /// The number of entries with a lower key.
     public int countBefore(String key) {
-        int count = 0;
-        Entries node = this;
-        while (node != EMPTY) {
-            boolean isBefore = node.entry.key().compareTo(key) < 0;
-            count += isBefore ? node.left.size + 1 : 0;
-            node = isBefore ? node.right : node.left;
-        }
-        return count;
+        return (int) sumBefore(key, _ -> 1, Entries::size);
     }
 
     /// The entry that follows the given number of others.
     public KeyEntry at(int index) {
         Entries node = this;
         int rest = index;
-        while (rest != node.left.size) {
-            boolean isLeft = rest < node.left.size;
-            rest -= isLeft ? 0 : node.left.size + 1;
-            node = isLeft ? node.left : node.right;
+        while (node.children != null) {
+            int child = 0;
+            while (rest >= node.children[child].size()) {
+                rest -= node.children[child++].size();
+            }
+            node = node.children[child];
         }
-        return node.entry;
+        return node.entries[rest];
     }
 
     /// Returns null if there is no entry.
     public KeyEntry get(String key) {
-        Entries node = this;
-        while (node != EMPTY) {
-            int order = key.compareTo(node.entry.key());
-            if (order == 0) {
-                return node.entry;
+        for (Entries node = this; ; ) {
+            int index = node.floor(key);
+            if (index < 0 || node.children == null) {
+                return node.isAt(index, key) ? node.entries[index] : null;
             }
-            node = order < 0 ? node.left : node.right;
+            node = node.children[index];
         }
-        return null;
     }
 
     /// Returns null if there is no [visible][KeyEntry#isVisible] entry.
@@ -161,9 +207,9 @@ public final class Entries {
 
     /// All entries whose keys have this prefix, sorted by key.
     public List<KeyEntry> list(String prefix) {
-        List<KeyEntry> entries = new ArrayList<>();
-        collect(prefix, entries);
-        return entries;
+        List<KeyEntry> found = new ArrayList<>();
+        collect(prefix, found);
+        return found;
     }
 
     /// Like [#list], but finds each entry when the caller needs it.
@@ -173,31 +219,28 @@ public final class Entries {
 
     /// Skips the keys before `from` without visiting them.
     public Stream<KeyEntry> stream(String prefix, String from) {
-        return IntStream.range(countBefore(from.compareTo(prefix) > 0 ? from : prefix), size)
+        return IntStream.range(countBefore(from.compareTo(prefix) > 0 ? from : prefix), size())
                 .mapToObj(this::at)
                 .takeWhile(entry -> entry.key().startsWith(prefix));
     }
 
-    private void collect(String prefix, List<KeyEntry> entries) {
-        if (this == EMPTY) {
-            return;
-        }
-        boolean matches = entry.key().startsWith(prefix);
-        int order = entry.key().compareTo(prefix);
-        if (order > 0) {
-            left.collect(prefix, entries);
-        }
-        if (matches) {
-            entries.add(entry);
-        }
-        if (matches || order < 0) {
-            right.collect(prefix, entries);
+    private void collect(String prefix, List<KeyEntry> found) {
+        int floor = floor(prefix);
+        for (int k = Math.max(0, floor); k < entries.length; k++) {
+            boolean matches = entries[k].key().startsWith(prefix);
+            if (!matches && k > floor) {
+                return;
+            } else if (children != null) {
+                children[k].collect(prefix, found);
+            } else if (matches) {
+                found.add(entries[k]);
+            }
         }
     }
 
     /// All entries between two keys, see [KeyRange].
     public List<KeyEntry> list(String from, String to) {
-        int end = to.equals(KeyRange.OPEN) ? size : countBefore(to);
+        int end = to.equals(KeyRange.OPEN) ? size() : countBefore(to);
         return IntStream.range(countBefore(from), end).mapToObj(this::at).toList();
     }
 
@@ -205,81 +248,89 @@ public final class Entries {
     ///
     /// @param sorted entries with different keys
     public static Entries of(List<KeyEntry> sorted) {
-        if (sorted.isEmpty()) {
-            return EMPTY;
-        }
-        int middle = sorted.size() / 2;
-        KeyEntry entry = sorted.get(middle);
-        return new Entries(
-                entry,
-                hash(entry),
-                entry.memory(),
-                entry.derivedMemory(),
-                of(sorted.subList(0, middle)),
-                of(sorted.subList(middle + 1, sorted.size())));
+        return node(sorted.toArray(new KeyEntry[0]), null).asRoot();
     }
 
     /// Adds an entry, or replaces the one with the same key.
     public Entries with(KeyEntry added) {
-        if (this == EMPTY) {
-            return new Entries(added, hash(added), added.memory(), added.derivedMemory(), EMPTY, EMPTY);
-        }
-        int order = added.key().compareTo(entry.key());
-        if (order == 0) {
-            return new Entries(added, hash(added), added.memory(), added.derivedMemory(), left, right);
-        }
-        return order < 0 ? balance(left.with(added), right) : balance(left, right.with(added));
+        return change(added.key(), added).asRoot();
     }
 
     public Entries without(String key) {
-        if (this == EMPTY) {
-            return this;
-        }
-        int order = key.compareTo(entry.key());
-        if (order < 0) {
-            return balance(left.without(key), right);
-        }
-        if (order > 0) {
-            return balance(left, right.without(key));
-        }
-        if (right == EMPTY) {
-            return left;
-        }
-        Entries next = right;
-        while (next.left != EMPTY) {
-            next = next.left;
-        }
-        return next.balance(left, right.without(next.entry.key()));
+        return change(key, null).asRoot();
     }
 
-    /// Returns this node with other subtrees, whose heights differ by at most 2.
-    private Entries balance(Entries newLeft, Entries newRight) {
-        if (newLeft.height > newRight.height + 1) {
-            Entries top = newLeft.left.height >= newLeft.right.height ? newLeft : newLeft.rotateLeft();
-            return top.withChildren(top.left, withChildren(top.right, newRight));
+    private Entries asRoot() {
+        Entries root = this;
+        while (root.entries.length > MAX_WIDTH) {
+            root = parentOf(root.divide());
         }
-        if (newRight.height > newLeft.height + 1) {
-            Entries top = newRight.right.height >= newRight.left.height ? newRight : newRight.rotateRight();
-            return top.withChildren(withChildren(newLeft, top.left), top.right);
+        return root.children != null && root.children.length == 1 ? root.children[0] : root;
+    }
+
+    /// The result can be too wide or too narrow.
+    ///
+    /// @param added null to remove the key
+    private Entries change(String key, KeyEntry added) {
+        int index = floor(key);
+        if (children != null) {
+            int child = Math.max(0, index);
+            return withChild(child, children[child].change(key, added));
         }
-        return withChildren(newLeft, newRight);
-    }
-
-    private Entries rotateLeft() {
-        return right.withChildren(withChildren(left, right.left), right.right);
-    }
-
-    private Entries rotateRight() {
-        return left.withChildren(left.left, withChildren(left.right, right));
-    }
-
-    private Entries withChildren(Entries newLeft, Entries newRight) {
+        boolean exists = isAt(index, key);
+        KeyEntry[] inserted = added == null ? EMPTY.entries : new KeyEntry[] {added};
         return new Entries(
-                entry,
-                entryHash,
-                memory - left.memory - right.memory,
-                derivedMemory - left.derivedMemory - right.derivedMemory,
-                newLeft,
-                newRight);
+                splice(entries, exists ? index : index + 1, index + 1, inserted),
+                null,
+                sums.replace(exists ? Sums.of(entries[index]) : Sums.NONE, added == null ? Sums.NONE : Sums.of(added)));
+    }
+
+    private Entries withChild(int index, Entries child) {
+        Entries[] changed = children.clone();
+        changed[index] = child;
+        int width = child.entries.length;
+        if (width < MIN_WIDTH || width > MAX_WIDTH || child.entries[0] != entries[index]) {
+            return parentOf(balance(changed, index));
+        }
+        return new Entries(entries, changed, sums.replace(children[index].sums, child.sums));
+    }
+
+    /// Divides this node if it is too wide, or joins it with a neighbour if it is too narrow.
+    private static Entries[] balance(Entries[] nodes, int index) {
+        if (nodes[index].entries.length >= MIN_WIDTH) {
+            return splice(nodes, index, index + 1, nodes[index].divide());
+        }
+        int first = Math.max(0, index - 1);
+        Entries left = nodes[first];
+        Entries right = nodes[first + 1];
+        Entries joined = new Entries(
+                splice(right.entries, 0, 0, left.entries),
+                left.children == null ? null : splice(right.children, 0, 0, left.children),
+                left.sums.replace(Sums.NONE, right.sums));
+        return splice(nodes, first, first + 2, joined.divide());
+    }
+
+    /// Returns as few nodes as possible, of equal width.
+    private Entries[] divide() {
+        if (entries.length <= MAX_WIDTH) {
+            return new Entries[] {this};
+        }
+        Entries[] parts = new Entries[Math.ceilDiv(entries.length, MAX_WIDTH)];
+        for (int k = 0; k < parts.length; k++) {
+            int from = (int) ((long) entries.length * k / parts.length);
+            int to = (int) ((long) entries.length * (k + 1) / parts.length);
+            parts[k] = node(
+                    Arrays.copyOfRange(entries, from, to),
+                    children == null ? null : Arrays.copyOfRange(children, from, to));
+        }
+        return parts;
+    }
+
+    /// Returns a copy in which `inserted` replaces the elements between two indexes.
+    private static <T> T[] splice(T[] array, int from, int to, T[] inserted) {
+        T[] result = Arrays.copyOf(array, array.length - (to - from) + inserted.length);
+        System.arraycopy(inserted, 0, result, from, inserted.length);
+        System.arraycopy(array, to, result, from + inserted.length, array.length - to);
+        return result;
     }
 }

@@ -50,6 +50,9 @@ public record Writes(long upTo, List<WriteVersion> newest) {
 
     /// The result does not depend on the order in which lists are merged.
     public Writes merge(Writes other) {
+        if (newest.size() + other.newest.size() <= 1) {
+            return new Writes(Math.max(upTo, other.upTo), newest.isEmpty() ? other.newest : newest);
+        }
         List<WriteVersion> all = new ArrayList<>(newest);
         all.addAll(other.newest);
         all.sort(Comparator.reverseOrder());

@@ -1,14 +1,13 @@
 package dev.rumor.state.map;
 
+import java.util.Comparator;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.SystemKeys;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +25,11 @@ final class EntryIndex {
         }
     }
 
-    private final TreeSet<Key> tombstones = new TreeSet<>();
+    /// When [#removableTombstones] has first found each tombstone, or null. A [Key] would make a tombstone larger than
+    /// the value that it replaces.
+    private final TreeMap<KeyEntry, Long> tombstones =
+            new TreeMap<>(Comparator.comparingLong(KeyEntry::timestamp).thenComparing(KeyEntry::key));
+
     private final TreeSet<Key> expiring = new TreeSet<>();
     private final TreeMap<Origin, TreeSet<String>> whileUp = new TreeMap<>();
 
@@ -42,23 +45,22 @@ final class EntryIndex {
     private long temporaryHash;
     private SortedSet<Integer> whileUpTags;
 
-    /// When [#removableTombstones] has first found each tombstone.
-    private final Map<Key, Long> removableSince = new LinkedHashMap<>();
-
     /// @param before null if the key is new
     /// @param after null if the entry was removed
     void replace(KeyEntry before, KeyEntry after) {
         // In this order, the tags remain valid when a writer replaces its only value.
         countWatched(after, 1);
         countWatched(before, -1);
-        if (before != null) {
+        Long removableSince = null;
+        if (before != null && before.isTombstone()) {
+            removableSince = tombstones.remove(before);
+        } else if (before != null) {
             remove(before);
-            // A comparison can replace a tombstone with itself, which must not delay its removal.
-            if (before.isTombstone() && (after == null || !after.version().equals(before.version()))) {
-                removableSince.remove(new Key(before.timestamp(), before.key()));
-            }
         }
-        if (after != null) {
+        if (after != null && after.isTombstone()) {
+            // A comparison can replace a tombstone with itself, which must not delay its removal.
+            tombstones.put(after, before != null && after.version().equals(before.version()) ? removableSince : null);
+        } else if (after != null) {
             add(after);
         }
     }
@@ -78,10 +80,6 @@ final class EntryIndex {
     }
 
     private void add(KeyEntry entry) {
-        if (entry.isTombstone()) {
-            tombstones.add(new Key(entry.timestamp(), entry.key()));
-            return;
-        }
         if (entry.lifetime().expiresMillis() != Lifetime.NEVER) {
             expiring.add(new Key(entry.lifetime().expiresMillis(), entry.key()));
             expiringByAge.add(new Key(entry.timestamp(), entry.key()));
@@ -93,7 +91,6 @@ final class EntryIndex {
     }
 
     private void remove(KeyEntry entry) {
-        tombstones.remove(new Key(entry.timestamp(), entry.key()));
         expiring.remove(new Key(entry.lifetime().expiresMillis(), entry.key()));
         TreeSet<String> keys = whileUp.get(entry.writer());
         if (keys != null && keys.remove(entry.key()) && keys.isEmpty()) {
@@ -127,26 +124,26 @@ final class EntryIndex {
 
     /// The timestamp of the newest tombstone, or 0.
     long newestTombstone() {
-        return tombstones.isEmpty() ? 0 : tombstones.last().time();
+        return tombstones.isEmpty() ? 0 : tombstones.lastKey().timestamp();
     }
 
     /// The lowest timestamp that at most this many tombstones exceed.
     long beforeNewestTombstones(int count) {
         return tombstones.size() <= count
                 ? 0
-                : tombstones.descendingSet().stream()
+                : tombstones.descendingKeySet().stream()
                         .skip(count)
                         .findFirst()
                         .orElseThrow()
-                        .time();
+                        .timestamp();
     }
 
     /// The tombstones before this timestamp that a call has already found at least `keepNanos` ago.
-    Stream<String> removableTombstones(long timestamp, long nanos, long keepNanos) {
-        return tombstones.headSet(new Key(timestamp, "")).stream()
-                .filter(each ->
-                        keepNanos == 0 || nanos - removableSince.computeIfAbsent(each, any -> nanos) >= keepNanos)
-                .map(Key::key);
+    Stream<KeyEntry> removableTombstones(long timestamp, long nanos, long keepNanos) {
+        Long shared = nanos;
+        return tombstones.keySet().stream()
+                .takeWhile(each -> each.timestamp() < timestamp)
+                .filter(each -> keepNanos == 0 || nanos - tombstones.computeIfAbsent(each, _ -> shared) >= keepNanos);
     }
 
     /// When the next entry expires, or [Lifetime#NEVER].

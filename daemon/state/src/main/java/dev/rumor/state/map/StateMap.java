@@ -569,7 +569,6 @@ public final class StateMap implements CopyTarget {
         Update update = new Update();
         List<KeyEntry> certain = new ArrayList<>();
         List<KeyEntry> removable = index.removableTombstones(before, nanos, keepNanos)
-                .map(this::find)
                 .filter(isRemovable)
                 .limit(MAX_REMOVALS)
                 .toList();

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 final class ReportedMap implements CopyTarget {
 
     /// The memory of a key in the tree of entries and in the set of differing keys.
-    private static final int KEY_BYTES = 112;
+    private static final int KEY_BYTES = 52;
 
     private final String member;
     private final SortedSet<String> differingKeys = new TreeSet<>();

@@ -439,15 +439,31 @@ class MemoryShortageTest {
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(100));
     }
 
-    @Test
-    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key() {
-        List.of("a", "b").forEach(name -> new Node(name, SMALL));
+    @ParameterizedTest
+    @CsvSource({"0.4.0, 48", "0.5.0 (held at 0.4), 48", "0.5.0, 133"})
+    void small_keys_count_as_in_the_oldest_release_that_a_member_allows(String software, int fitting) {
+        Node writer = new Node("writer", LARGE);
+        writer.software = "0.5.0";
+        new Node("other", SMALL).software = software;
+        run(6);
+        for (int k = 0; k < fitting; k++) {
+            assertThat(writer.write(Draft.put("k" + (100 + k), new byte[6]))).isEmpty();
+        }
+        assertThat(writer.write(Draft.put("last", new byte[6]))).contains("the member other has a capacity");
+        assertThat(writer.write(Draft.delete("k100"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4.0, 1598", "0.5.0, 1858"})
+    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key(String software, int bytes) {
+        List.of("a", "b").forEach(name -> new Node(name, SMALL).software = software);
+        run(6);
         isPartitioned = true;
-        nodes.forEach(each -> each.put(each.origin.name(), 10, 1_598));
+        nodes.forEach(each -> each.put(each.origin.name(), 10, bytes));
         isPartitioned = false;
         nodes.forEach(Node::deliver);
         run(6);
-        assertThat(nodes).allMatch(each -> each.replica.map().entries().memory() == 2 * SMALL);
+        assertThat(nodes).allMatch(each -> each.replica.writeLimits().memory() == 2 * SMALL);
         for (int k = 0; k < 20; k++) {
             nodes.getFirst().delete("unknown" + k, 1);
             assertThat(nodes).allMatch(each -> each.replica.isReady());

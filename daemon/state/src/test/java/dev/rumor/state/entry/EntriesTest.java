@@ -30,8 +30,8 @@ class EntriesTest {
         TreeMap<String, KeyEntry> expected = new TreeMap<>();
         Entries entries = Entries.EMPTY;
         for (int k = 0; k < 20_000; k++) {
-            String key = Integer.toString(random.nextInt(500), 36);
-            if (random.nextInt(5) < 3) {
+            String key = Integer.toString(random.nextInt(2_000), 36);
+            if (random.nextInt(10) < (k / 5_000 % 2 == 0 ? 8 : 1)) { // the tree grows and shrinks in turn
                 KeyEntry entry = entry(key, k);
                 entries = entries.with(entry);
                 expected.put(key, entry);
@@ -45,6 +45,10 @@ class EntriesTest {
                 assertThat(entries.list("b"))
                         .isEqualTo(new ArrayList<>(expected.subMap("b", "c").values()));
                 assertThat(entries.stream("b")).isEqualTo(entries.list("b"));
+                assertThat(entries.countBefore(key)).isEqualTo(expected.headMap(key).size());
+                assertThat(entries.range(key, KeyRange.OPEN).hash())
+                        .isEqualTo(Entries.of(List.copyOf(expected.tailMap(key).values())).hash());
+                entries = k % 3_000 == 0 ? Entries.of(entries.list("")) : entries;
                 assertThat(entries.size()).isEqualTo(expected.size());
                 assertThat(entries.memory())
                         .isEqualTo(expected.values().stream()
@@ -59,16 +63,30 @@ class EntriesTest {
     }
 
     @Test
+    void an_entry_returns_its_writes_wherever_its_own_version_is() {
+        KeyEntry entry = entry("k", 2);
+        WriteVersion older = entry("k", 1).version();
+        WriteVersion newer = entry("k", 3).version();
+        List<WriteVersion> all = List.of(newer, entry.version(), older);
+        for (int from = 0; from < all.size(); from++) {
+            for (int to = from; to <= all.size(); to++) {
+                Writes writes = new Writes(7, all.subList(from, to));
+                assertThat(entry.with(writes).writes()).isEqualTo(writes);
+            }
+        }
+    }
+
+    @Test
     void it_is_balanced() {
         Entries entries = Entries.EMPTY;
         for (int k = 0; k < 1 << 16; k++) {
             entries = entries.with(entry("%06d".formatted(k), k));
         }
-        assertThat(entries.height()).isLessThanOrEqualTo(23); // 1.44 log2 n
-        for (int k = 0; k < 1 << 15; k++) {
+        assertThat(entries.height()).isLessThanOrEqualTo(4);
+        for (int k = 20; k < 1 << 16; k++) {
             entries = entries.without("%06d".formatted(k));
         }
-        assertThat(entries.height()).isLessThanOrEqualTo(22);
+        assertThat(entries.height()).isOne();
     }
 
     @Test
