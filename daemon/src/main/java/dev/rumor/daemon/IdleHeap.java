@@ -1,7 +1,10 @@
 package dev.rumor.daemon;
 
+import java.util.function.Consumer;
+import java.util.concurrent.locks.LockSupport;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -41,6 +44,9 @@ public final class IdleHeap {
         long oldBytes();
 
         void shrink();
+
+        /// Leaves some garbage, but does not pause the daemon.
+        void shrinkConcurrently();
     }
 
     private final Heap heap;
@@ -79,11 +85,12 @@ public final class IdleHeap {
         wasBusy |= isBusy;
         if (intervalsToWait > 0) {
             intervalsToWait--;
-        } else if (wasBusy
-                && !isBusy
-                && heap.size() > shrunkSize + MIN_GROWTH_BYTES
-                && heap.oldBytes() <= MAX_OLD_BYTES) {
-            heap.shrink();
+        } else if (wasBusy && !isBusy && heap.size() > shrunkSize + MIN_GROWTH_BYTES) {
+            if (heap.oldBytes() <= MAX_OLD_BYTES) {
+                heap.shrink();
+            } else {
+                heap.shrinkConcurrently();
+            }
             shrunkSize = heap.size();
             wasBusy = false;
             intervalsToWait = INTERVALS_BETWEEN_COLLECTIONS;
@@ -93,6 +100,9 @@ public final class IdleHeap {
     public static final class JvmHeap implements Heap {
         private static final String MIN_FREE = "MinHeapFreeRatio";
         private static final String MAX_FREE = "MaxHeapFreeRatio";
+        private static final String PERIOD = "G1PeriodicGCInterval";
+        private static final Duration POLL = Duration.ofMillis(100);
+        private static final int MAX_POLLS = 300;
 
         private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         private final HotSpotDiagnosticMXBean options =
@@ -128,16 +138,38 @@ public final class IdleHeap {
             return bytes;
         }
 
-        /// The collector keeps up to 70 % of the heap free. That suits a busy daemon, so it changes only for this
-        /// collection.
         @Override
         public void shrink() {
+            withoutFreeHeap(_ -> System.gc());
+        }
+
+        @Override
+        public void shrinkConcurrently() {
+            ManagementFactory.getGarbageCollectorMXBeans().stream()
+                    .filter(each -> each.getName().equals("G1 Concurrent GC"))
+                    .forEach(cycles -> withoutFreeHeap(jvm -> runCycle(jvm, cycles)));
+        }
+
+        /// Only the periodic collection (JEP 346) lets a running program request a concurrent cycle.
+        private static void runCycle(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean cycles) {
+            String period = jvm.getVMOption(PERIOD).getValue();
+            long before = cycles.getCollectionCount();
+            jvm.setVMOption(PERIOD, "1000");
+            for (int k = 0; k < MAX_POLLS && cycles.getCollectionCount() == before; k++) {
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+            jvm.setVMOption(PERIOD, period);
+        }
+
+        /// The collector keeps up to 70 % of the heap free. That suits a busy daemon, so it changes only for this
+        /// collection.
+        private static void withoutFreeHeap(Consumer<HotSpotDiagnosticMXBean> collection) {
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             String minFree = jvm.getVMOption(MIN_FREE).getValue();
             String maxFree = jvm.getVMOption(MAX_FREE).getValue();
             jvm.setVMOption(MIN_FREE, "0");
             jvm.setVMOption(MAX_FREE, "0");
-            System.gc();
+            collection.accept(jvm);
             jvm.setVMOption(MAX_FREE, maxFree);
             jvm.setVMOption(MIN_FREE, minFree);
         }

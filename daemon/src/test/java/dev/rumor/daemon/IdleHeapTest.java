@@ -40,6 +40,11 @@ class IdleHeapTest {
             size = old;
             collections++;
         }
+
+        @Override
+        public void shrinkConcurrently() {
+            size = old;
+        }
     }
 
     private final TestHeap heap = new TestHeap();
@@ -97,6 +102,7 @@ class IdleHeapTest {
         heap.old = 150 * MIB;
         pass(100, 0);
         assertThat(heap.collections).isZero();
+        assertThat(heap.size).isEqualTo(heap.old);
     }
 
     @Test
