@@ -71,8 +71,19 @@ public record InputKey(
                 : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARACTERS)) + "...";
     }
 
+    /// Most texts are, and this test is much faster than those that it saves.
+    private static boolean isPrintableAscii(String text) {
+        for (int k = 0; k < text.length(); k++) {
+            if (text.charAt(k) < ' ' || text.charAt(k) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static boolean isUnicode(String text) {
-        return text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE);
+        return isPrintableAscii(text)
+                || text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE);
     }
 
     public String key() {
@@ -134,7 +145,7 @@ public record InputKey(
         if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
             throw invalid("has " + keyBytes + " bytes, but a key must have 1 to " + MAX_KEY_BYTES);
         }
-        if (key().chars().anyMatch(Character::isISOControl) || !isUnicode(key())) {
+        if (!isPrintableAscii(key()) && (key().chars().anyMatch(Character::isISOControl) || !isUnicode(key()))) {
             throw invalid("contains a control character or invalid Unicode");
         }
         if (valueBytes() > maxValueBytes) {

@@ -31,6 +31,9 @@ final class KeyReferences {
     }
 
     static List<InputKey> apply(List<InputKey> keys, ImportFormat format, ImportDialect dialect) {
+        if (keys.stream().map(InputKey::text).noneMatch(text -> text.contains("$") || text.contains("%"))) {
+            return keys;
+        }
         KeyReferences references = new KeyReferences(format, dialect);
         keys.forEach(each -> references.byName.put(each.dottedKey(), each));
         if (dialect.is(Rule.REFERENCES, "expand")) {

@@ -49,6 +49,9 @@ final class Profiles {
     }
 
     static void warnOfMerging(List<List<InputKey>> documents, ImportDialect dialect) {
+        if (documents.size() == 1) {
+            return;
+        }
         String text = "all documents are merged, and the last value counts; " + advice(documents);
         documents.stream()
                 .filter(each -> !each.isEmpty())

@@ -41,10 +41,14 @@ final class PropertyFile {
         Map<String, InputKey> keys = new LinkedHashMap<>();
         for (int k = 0; k < lines.size(); k++) {
             int first = k;
-            if (isSeparator(lines, k)) {
+            String line = lines.get(k);
+            int equals = line.indexOf('=');
+            if (equals > 0 && isPlain(line)) {
+                dialect.put(keys, InputKey.set(line.substring(0, equals), line.substring(equals + 1), k + 1));
+            } else if (isSeparator(lines, k)) {
                 documents.add(List.copyOf(keys.values()));
                 keys.clear();
-            } else if (!COMMENT.matcher(lines.get(k)).lookingAt()) {
+            } else if (!COMMENT.matcher(line).lookingAt()) {
                 while (k + 1 < lines.size() && continues(lines.get(k))) {
                     k++;
                 }
@@ -54,6 +58,17 @@ final class PropertyFile {
         }
         documents.add(List.copyOf(keys.values()));
         return documents;
+    }
+
+    /// Such a line needs no parser, and [Properties] allocates 18 KiB for each call.
+    private static boolean isPlain(String line) {
+        for (int k = 0; k < line.length(); k++) {
+            char each = line.charAt(k);
+            if (each <= '#' || each > '~' || each == ':' || each == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// In a block of comments, the dashes are only decoration.

@@ -1,5 +1,8 @@
 package dev.rumor.client.cli.signing;
 
+import java.util.HashSet;
+import java.util.function.Predicate;
+import java.util.Set;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
@@ -14,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -29,13 +30,13 @@ public final class UnsignedWrites {
     private static final int MAX_FOLDERS = 32;
 
     private final StoredManifests stored;
-    private final SortedSet<String> keys;
-    private final Map<String, KeyChange> changes = new HashMap<>();
+    private final List<String> keys;
+    private final List<KeyChange> changes;
 
     private UnsignedWrites(RumorClient client, List<String> keys, List<KeyChange> changes) {
         this.stored = new StoredManifests(client);
-        this.keys = new TreeSet<>(keys);
-        changes.forEach(each -> this.changes.put(each.key(), each));
+        this.keys = keys;
+        this.changes = changes;
     }
 
     /// @param changes written or only planned
@@ -53,24 +54,33 @@ public final class UnsignedWrites {
     }
 
     private void print(Stdio stdio) {
-        List<String> candidates = keys.stream()
-                .flatMap(key -> SignedSets.manifestKeys(key).stream())
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length))
+        Set<String> all = new HashSet<>();
+        String folder = "";
+        for (String key : keys) {
+            int length = key.lastIndexOf('/') + 1;
+            if (length != folder.length() || !key.startsWith(folder)) {
+                folder = key.substring(0, length);
+                all.addAll(SignedSets.manifestKeys(folder));
+            }
+        }
+        List<String> candidates = all.stream()
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                 .limit(MAX_FOLDERS)
                 .collect(Collectors.toCollection(ArrayList::new));
         try {
             if (candidates.isEmpty() || !isReady()) {
                 return;
             }
+            Map<String, KeyChange> manifests = changesOf(ManifestKey::matches);
+            List<String> written = keys.stream().filter(ManifestKey::matches).toList();
             while (!candidates.isEmpty()) {
                 String key = candidates.remove(0);
                 String prefix = Manifest.prefixOf(key);
-                Optional<Manifest> manifest = manifest(key);
+                Optional<Manifest> manifest = manifest(key, manifests.get(key));
                 if (manifest.isPresent()) {
                     candidates.removeIf(inner -> inner.startsWith(prefix));
                     problem(manifest.get()).ifPresent(text -> stdio.printError(warning(text, prefix)));
-                } else if (keys.contains(key)) {
+                } else if (written.contains(key)) {
                     stdio.printError(
                             warning(prefix + " loses its signature, so jobs with signers keep their files", prefix));
                 }
@@ -94,8 +104,13 @@ public final class UnsignedWrites {
                 + " --sign', or use deploy with --sign";
     }
 
-    private Optional<Manifest> manifest(String key) {
-        KeyChange change = changes.get(key);
+    private Map<String, KeyChange> changesOf(Predicate<String> selection) {
+        Map<String, KeyChange> selected = new HashMap<>();
+        changes.stream().filter(each -> selection.test(each.key())).forEach(each -> selected.put(each.key(), each));
+        return selected;
+    }
+
+    private Optional<Manifest> manifest(String key, @Nullable KeyChange change) {
         return change == null
                 ? stored.find(key)
                 : Optional.ofNullable(change.value()).flatMap(value -> Manifest.read(key, value));
@@ -106,21 +121,21 @@ public final class UnsignedWrites {
         Map<String, String> signed = manifest.hashes();
         List<String> affected = Stream.concat(
                         keys.contains(prefix + ManifestKey.NAME) ? signed.keySet().stream() : Stream.empty(),
-                        keys.stream())
+                        keys.stream().filter(key -> key.startsWith(prefix)).sorted())
                 .filter(key -> key.startsWith(prefix) && !ManifestKey.matches(key))
                 .toList();
-        Map<String, String> current = changes.keySet().containsAll(affected) ? Map.of() : stored.hashes(prefix);
+        Map<String, KeyChange> changed = changesOf(key -> key.startsWith(prefix));
+        Map<String, String> current = changed.keySet().containsAll(affected) ? Map.of() : stored.hashes(prefix);
         return affected.stream()
-                .filter(key -> !Objects.equals(signed.get(key), resultingHash(key, current)))
+                .filter(key -> !Objects.equals(signed.get(key), resultingHash(changed.get(key), current.get(key))))
                 .max(Comparator.comparing(signed::containsKey))
                 .map(key -> "'" + key + "' does not match the signed set " + prefix + ", so jobs with signers "
                         + (signed.containsKey(key) ? "keep their files" : "ignore it"));
     }
 
-    private @Nullable String resultingHash(String key, Map<String, String> current) {
-        KeyChange change = changes.get(key);
+    private static @Nullable String resultingHash(@Nullable KeyChange change, @Nullable String current) {
         if (change == null) {
-            return current.get(key);
+            return current;
         }
         return change.value() == null ? null : Manifest.hash(change.value());
     }
