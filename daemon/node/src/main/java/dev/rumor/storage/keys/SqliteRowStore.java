@@ -1,5 +1,7 @@
 package dev.rumor.storage.keys;
 
+import java.util.ArrayList;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.state.store.RowStore;
@@ -44,6 +46,11 @@ public final class SqliteRowStore implements RowStore {
     private static final long MAX_SPARE_BYTES = 32 << 20;
     private static final int CHECK_BYTES = 256 << 10;
 
+    /// A statement costs more than a small row, so one statement writes this many.
+    private static final int BATCH_ROWS = 64;
+
+    private static final int SMALL_ROW_BYTES = 1 << 10;
+
     /// The result codes that do not indicate wrong bytes: permissions, locks, memory, I/O, space and opening.
     private static final Set<Integer> OF_SYSTEM = Set.of(3, 5, 6, 7, 10, 13, 14);
 
@@ -51,7 +58,15 @@ public final class SqliteRowStore implements RowStore {
         T run() throws SQLException, IOException;
     }
 
-    private record Statements(PreparedStatement scan, PreparedStatement put, PreparedStatement delete) {}
+    private record Row(byte[] key, byte[] value) {}
+
+    /// @param unwritten the rows that wait for `putBatch`
+    private record Statements(
+            PreparedStatement scan,
+            PreparedStatement put,
+            PreparedStatement putBatch,
+            PreparedStatement delete,
+            List<Row> unwritten) {}
 
     private final Disk disk;
     private final Path file;
@@ -138,13 +153,39 @@ public final class SqliteRowStore implements RowStore {
                     connection()
                             .prepareStatement("SELECT key, checksum, value FROM " + table
                                     + " WHERE key BETWEEN ? AND ? ORDER BY key"),
-                    connection()
-                            .prepareStatement("INSERT INTO " + table
-                                    + " VALUES (?1, ?2, ?3) ON CONFLICT (key) DO UPDATE SET checksum = ?2, value = ?3"),
-                    connection().prepareStatement("DELETE FROM " + table + " WHERE key = ?"));
+                    preparePut(table, 1),
+                    preparePut(table, BATCH_ROWS),
+                    connection().prepareStatement("DELETE FROM " + table + " WHERE key = ?"),
+                    new ArrayList<>());
             statements.put(table, found);
         }
         return found;
+    }
+
+    /// With `OR FAIL`, SQLite keeps no journal for the statement. A failure ends the whole transaction anyway.
+    private PreparedStatement preparePut(Table table, int rows) throws SQLException, IOException {
+        return connection()
+                .prepareStatement("INSERT OR FAIL INTO " + table + " VALUES (?, ?, ?)" + ", (?, ?, ?)".repeat(rows - 1)
+                        + " ON CONFLICT (key) DO UPDATE SET checksum = excluded.checksum, value = excluded.value");
+    }
+
+    /// Writes the waiting rows. This must precede any other use of the table.
+    private Statements flush(Table table) throws SQLException, IOException {
+        Statements all = of(table);
+        int rows = all.unwritten().size() == BATCH_ROWS ? BATCH_ROWS : 1;
+        PreparedStatement put = rows == 1 ? all.put() : all.putBatch();
+        int parameter = 0;
+        for (Row row : all.unwritten()) {
+            put.setBytes(++parameter, row.key());
+            put.setInt(++parameter, checksum(table, row.key(), row.value()));
+            put.setBytes(++parameter, row.value());
+            if (parameter == 3 * rows) {
+                put.executeUpdate();
+                parameter = 0;
+            }
+        }
+        all.unwritten().clear();
+        return all;
     }
 
     private <T> T run(Task<T> task) {
@@ -204,7 +245,7 @@ public final class SqliteRowStore implements RowStore {
 
     private void scan(Table table, byte[] first, byte[] last, BiPredicate<String, byte[]> visitor) {
         run(() -> {
-            PreparedStatement scan = of(table).scan();
+            PreparedStatement scan = flush(table).scan();
             scan.setBytes(1, first);
             scan.setBytes(2, last);
             boolean[] continues = {true};
@@ -223,19 +264,22 @@ public final class SqliteRowStore implements RowStore {
     public void put(Table table, String key, byte @Nullable [] value) {
         byte[] encoded = reorder(key.getBytes(UTF_8));
         run(() -> {
-            PreparedStatement statement =
-                    value == null ? of(table).delete() : of(table).put();
-            statement.setBytes(1, encoded);
-            if (value != null) {
-                long before = uncommittedBytes;
-                uncommittedBytes += 2L * encoded.length + value.length;
-                if (before / CHECK_BYTES < uncommittedBytes / CHECK_BYTES) {
-                    requireSpace(value.length + Math.min(uncommittedBytes, MAX_SPARE_BYTES));
-                }
-                statement.setInt(2, checksum(table, encoded, value));
-                statement.setBytes(3, value);
+            if (value == null) {
+                PreparedStatement delete = flush(table).delete();
+                delete.setBytes(1, encoded);
+                return delete.executeUpdate();
             }
-            return statement.executeUpdate();
+            List<Row> unwritten = of(table).unwritten();
+            long before = uncommittedBytes;
+            uncommittedBytes += 2L * encoded.length + value.length;
+            if (before / CHECK_BYTES < uncommittedBytes / CHECK_BYTES) {
+                requireSpace(value.length + Math.min(uncommittedBytes, MAX_SPARE_BYTES));
+            }
+            unwritten.add(new Row(encoded, value));
+            if (unwritten.size() == BATCH_ROWS || value.length > SMALL_ROW_BYTES) {
+                flush(table);
+            }
+            return 0;
         });
     }
 
@@ -249,6 +293,7 @@ public final class SqliteRowStore implements RowStore {
     @Override
     public void clear(Table table) {
         run(() -> {
+            of(table).unwritten().clear();
             execute("DELETE FROM " + table);
             return true;
         });
@@ -257,6 +302,9 @@ public final class SqliteRowStore implements RowStore {
     @Override
     public void commit() {
         run(() -> {
+            for (Table table : statements.keySet()) {
+                flush(table);
+            }
             connection().commit();
             return uncommittedBytes = 0;
         });

@@ -22,8 +22,20 @@ public record Change(String key, byte[] value, Lifetime lifetime, Writes seen, A
         this(key, value, lifetime, seen, Attributes.NONE);
     }
 
+    private static boolean isPrintableAscii(String text) {
+        for (int k = 0; k < text.length(); k++) {
+            if (text.charAt(k) < ' ' || text.charAt(k) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Returns a sentence if this cannot be the key of a client, or an empty string.
     public static String findProblem(String key) {
+        if (!key.isEmpty() && key.length() <= MAX_KEY_BYTES && isPrintableAscii(key)) {
+            return "";
+        }
         byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0) {
             return "a key needs at least one character";

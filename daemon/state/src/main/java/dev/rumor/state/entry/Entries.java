@@ -316,12 +316,14 @@ public final class Entries {
             return new Entries[] {this};
         }
         Entries[] parts = new Entries[Math.ceilDiv(entries.length, MAX_WIDTH)];
+        Sums rest = sums;
         for (int k = 0; k < parts.length; k++) {
             int from = (int) ((long) entries.length * k / parts.length);
             int to = (int) ((long) entries.length * (k + 1) / parts.length);
-            parts[k] = node(
-                    Arrays.copyOfRange(entries, from, to),
-                    children == null ? null : Arrays.copyOfRange(children, from, to));
+            KeyEntry[] part = Arrays.copyOfRange(entries, from, to);
+            Entries[] below = children == null ? null : Arrays.copyOfRange(children, from, to);
+            parts[k] = to < entries.length ? node(part, below) : new Entries(part, below, rest);
+            rest = rest.replace(parts[k].sums, Sums.NONE);
         }
         return parts;
     }

@@ -1,5 +1,6 @@
 package dev.rumor.state.history;
 
+import org.jspecify.annotations.Nullable;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
@@ -61,6 +62,17 @@ final class HistoryRows {
         return row == null ? new Revisions(key) : StoreException.decode(() -> decode(key, row));
     }
 
+    /// Returns this key or the next one that has a row, or null.
+    @Nullable
+    Revisions ceiling(String from) {
+        Revisions[] found = {null};
+        rows.scan(Table.HISTORY, from, (key, row) -> {
+            found[0] = StoreException.decode(() -> decode(key, row));
+            return false;
+        });
+        return found[0];
+    }
+
     /// Returns the next selected keys, in about 256 KiB.
     List<Revisions> page(String from, Predicate<String> selection) {
         List<Revisions> page = new ArrayList<>();
@@ -81,15 +93,15 @@ final class HistoryRows {
         if (next.equals(stored)) {
             return 0;
         }
-        List<OldValue> values = next.all().stream().map(Revision::value).toList();
         for (Revision each : stored.all()) {
-            if (each.value() instanceof LargeValue large && !values.contains(large)) {
+            if (each.value() instanceof LargeValue large
+                    && next.all().stream().noneMatch(kept -> large.equals(kept.value()))) {
                 rows.put(Table.OLD_VALUES, large.name(), null);
             }
         }
         Encoder row = new Encoder();
         next.all().forEach(each -> encode(next.key(), each, row));
-        rows.put(Table.HISTORY, next.key(), values.isEmpty() ? null : row.toBytes());
+        rows.put(Table.HISTORY, next.key(), next.all().isEmpty() ? null : row.toBytes());
         return next.size() - stored.size();
     }
 

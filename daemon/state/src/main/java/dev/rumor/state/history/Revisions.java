@@ -45,8 +45,12 @@ record Revisions(String key, List<Revision> all) {
     /// Adds unsaved writes to stored ones. If these have reached their limit of changes, older writes stay out: an
     /// identical one would extend the oldest run over the changes that the limit has removed.
     void addAll(Revisions unsaved, int limit) {
+        if (all.isEmpty()) {
+            unsaved.all.forEach(this::add);
+            return;
+        }
         long changes = 1 + all.stream().skip(1).filter(each -> !each.isRepeat()).count();
-        long oldest = all.isEmpty() || changes < limit ? 0 : all.getFirst().timestamp();
+        long oldest = changes < limit ? 0 : all.getFirst().timestamp();
         unsaved.all.forEach(this::add);
         keepNewestAndRestored(
                 (int) all.stream().filter(each -> each.timestamp() >= oldest).count());
@@ -138,7 +142,11 @@ record Revisions(String key, List<Revision> all) {
     }
 
     long size() {
-        return all.stream().mapToLong(each -> each.size(key)).sum();
+        long sum = 0;
+        for (Revision each : all) {
+            sum += each.size(key);
+        }
+        return sum;
     }
 
     void removeValue(int index) {

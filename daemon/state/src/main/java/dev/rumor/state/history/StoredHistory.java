@@ -98,8 +98,12 @@ public final class StoredHistory {
             store.clear(Table.OLD_VALUES);
             summary = new Summary(0, 0, summary.erased());
         }
+        // One query shows that all keys before its result are new, as most keys of an import are.
+        Revisions next = new Revisions("");
         for (Revisions added : unsaved.keys().values()) {
-            growth += rows.update(rows.get(added.key()), key -> {
+            next = next != null && next.key().compareTo(added.key()) < 0 ? rows.ceiling(added.key()) : next;
+            Revisions stored = next != null && next.key().equals(added.key()) ? next : new Revisions(added.key());
+            growth += rows.update(stored, key -> {
                 key.addAll(added, options.values());
                 limit(key, state);
             });
