@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ImportPlan {
 
-    private final Map<String, InputKey> writes = new LinkedHashMap<>();
+    private final Map<String, InputKey> writes;
     private final List<InputKey> pruned = new ArrayList<>();
 
     /// Only [#print] needs the previous values.
@@ -41,6 +41,7 @@ final class ImportPlan {
 
     /// If the input repeats a key, its last value counts.
     ImportPlan(List<InputKey> input, SkippedKeys skipped, boolean isPrinted) {
+        this.writes = new LinkedHashMap<>(2 * input.size());
         this.skipped = skipped;
         this.isPrinted = isPrinted;
         for (InputKey each : input) {
@@ -124,9 +125,10 @@ final class ImportPlan {
 
     /// The arguments are the verbs for both kinds of changes.
     String summary(String written, String deleted) {
+        long keys = writtenKeys();
         return written + " "
-                + InputKey.count(writtenKeys())
-                + (writtenKeys() == writes.size() ? "" : " and the manifest")
+                + InputKey.count(keys)
+                + (keys == writes.size() ? "" : " and the manifest")
                 + (pruned.isEmpty() ? "" : ", " + deleted + " " + InputKey.count(pruned.size()))
                 + (unchanged == 0 ? "" : ", " + Quantity.number(unchanged) + " unchanged");
     }

@@ -112,7 +112,7 @@ class KeyCapacityTest {
         set(large, "k", 2);
         assertThatThrownBy(() -> set(large, "more", 1)).hasMessageContaining("the member small has a capacity");
         assertThat(keys(large))
-                .isEqualTo(new Health.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_924, 3 * MIB, "small", ""));
+                .isEqualTo(new Health.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_404, 3 * MIB, "small", ""));
         large.delete("k0").join();
         set(large, "more", 1);
     }

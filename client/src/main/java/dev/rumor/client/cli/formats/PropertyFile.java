@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.formats;
 
+import java.util.Comparator;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class PropertyFile {
         } else {
             keys = Profiles.select(documents, InputKey::key, dialect);
         }
+        if (documents.size() == 1) { // no key is repeated
+            return keys.stream().sorted(Comparator.comparing(InputKey::key)).toList();
+        }
         Map<String, InputKey> sorted = new TreeMap<>();
         keys.forEach(each -> sorted.put(each.key(), each));
         return List.copyOf(sorted.values());
@@ -60,7 +64,7 @@ final class PropertyFile {
         return documents;
     }
 
-    /// Such a line needs no parser, and [Properties] allocates 18 KiB for each call.
+    /// Such a line needs no parser, and [Properties] allocates large buffers for each call.
     private static boolean isPlain(String line) {
         for (int k = 0; k < line.length(); k++) {
             char each = line.charAt(k);

@@ -72,6 +72,24 @@ class RowStoreTest {
     }
 
     @Test
+    void manyChangesWithoutAReadKeepTheirOrder() {
+        for (int k = 0; k < 200; k++) {
+            put(Table.ENTRIES, "k" + k % 3, "v" + k);
+            put(Table.HISTORY, "k" + k, "cleared");
+        }
+        put(Table.ENTRIES, "k0", null);
+        store.clear(Table.HISTORY);
+        put(Table.NOTES, "k", "committed");
+        store.commit();
+        put(Table.NOTES, "k", "dropped");
+        store.rollback();
+
+        assertThat(rows(Table.ENTRIES)).containsExactly("k1=v199", "k2=v197");
+        assertThat(rows(Table.HISTORY)).isEmpty();
+        assertThat(rows(Table.NOTES)).containsExactly("k=committed");
+    }
+
+    @Test
     void anEmptyValueDiffersFromAMissingRow() {
         put(Table.NOTES, "empty", "");
         put(Table.NOTES, "missing", null);

@@ -1,5 +1,7 @@
 package dev.rumor.state.apply;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
@@ -35,7 +37,7 @@ public final class LocalWrites {
     private final WriteLimits writeLimits;
 
     /// The number of records for each key that were created, but not [finished][#finish].
-    private final TreeMap<String, Integer> unfinished = new TreeMap<>();
+    private final Map<String, Integer> unfinished = new LinkedHashMap<>();
 
     private long lastTimestamp;
 

@@ -115,7 +115,8 @@ public final class Decoder {
     public String text() throws InvalidStateException {
         byte[] encoded = bytes();
         String text = new String(encoded, StandardCharsets.UTF_8);
-        if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
+        // Invalid bytes become this replacement character.
+        if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
             throw new InvalidStateException("a text is not valid UTF-8");
         }
         return text;

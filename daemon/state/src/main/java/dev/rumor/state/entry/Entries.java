@@ -70,10 +70,10 @@ public final class Entries {
         return new Entries(entries, children, sums);
     }
 
-    private static Entries parentOf(Entries[] children) {
+    private static Entries parentOf(Entries[] children, Sums sums) {
         KeyEntry[] first = new KeyEntry[children.length];
         Arrays.setAll(first, k -> children[k].entries[0]);
-        return node(first, children);
+        return new Entries(first, children, sums);
     }
 
     int height() {
@@ -263,7 +263,7 @@ public final class Entries {
     private Entries asRoot() {
         Entries root = this;
         while (root.entries.length > MAX_WIDTH) {
-            root = parentOf(root.divide());
+            root = parentOf(root.divide(), sums);
         }
         return root.children != null && root.children.length == 1 ? root.children[0] : root;
     }
@@ -289,10 +289,9 @@ public final class Entries {
         Entries[] changed = children.clone();
         changed[index] = child;
         int width = child.entries.length;
-        if (width < MIN_WIDTH || width > MAX_WIDTH || child.entries[0] != entries[index]) {
-            return parentOf(balance(changed, index));
-        }
-        return new Entries(entries, changed, sums.replace(children[index].sums, child.sums));
+        boolean keepsShape = width >= MIN_WIDTH && width <= MAX_WIDTH && child.entries[0] == entries[index];
+        Sums next = sums.replace(children[index].sums, child.sums);
+        return keepsShape ? new Entries(entries, changed, next) : parentOf(balance(changed, index), next);
     }
 
     /// Divides this node if it is too wide, or joins it with a neighbour if it is too narrow.

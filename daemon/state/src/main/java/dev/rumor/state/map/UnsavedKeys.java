@@ -1,5 +1,6 @@
 package dev.rumor.state.map;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,7 +13,7 @@ public final class UnsavedKeys {
     /// The heap for an element of the set, and for the nodes that a change replaces in the tree.
     private static final int KEY_BYTES = 256;
 
-    private final Set<String> keys = new TreeSet<>();
+    private final Set<String> keys = new LinkedHashSet<>();
     private final Set<Integer> buckets = new TreeSet<>();
     private boolean areAll;
     private long memory;
@@ -66,7 +67,8 @@ public final class UnsavedKeys {
         return areAll;
     }
 
-    Set<String> keys() {
-        return keys;
+    /// The store is fastest with sorted keys, and its thread sorts them.
+    List<String> keys() {
+        return keys.stream().sorted().toList();
     }
 }
