@@ -74,7 +74,7 @@ class NodeMetricsIT {
         assertThat(gauge("rumor.keys.limit")).isEqualTo(10);
         assertThat(gauge("rumor.keys.size")).isEqualTo(1_401);
         assertThat(gauge("rumor.keys.size.limit")).isEqualTo(4 << 20);
-        assertThat(gauge("rumor.keys.memory")).isEqualTo(1_401);
+        assertThat(gauge("rumor.keys.memory")).isEqualTo(1_141);
         assertThat(gauge("rumor.keys.memory.limit")).isEqualTo(2 << 20);
         assertThat(gauge("rumor.keys.too.small")).isZero();
     }

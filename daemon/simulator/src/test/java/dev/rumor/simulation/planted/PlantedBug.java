@@ -253,16 +253,16 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a lost update is not reported",
                     8,
                     "state/entry/KeyEntry.java",
-                    "return (isUndo || !writes.covers(other.version)) && !isExpired",
-                    "return writes.covers(other.version) && !isExpired"),
+                    "return (isUndo || !writes().covers(other.version())) && !isExpired",
+                    "return writes().covers(other.version()) && !isExpired"),
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
                     10,
                     "state/entry/KeyEntry.java",
-                    "return (isUndo || !writes.covers(other.version)) && !isExpired",
-                    "return writes.newest().stream().skip(1).findFirst()"
-                            + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
+                    "return (isUndo || !writes().covers(other.version())) && !isExpired",
+                    "return writes().newest().stream().skip(1).findFirst()"
+                            + ".equals(other.writes().newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
                     82,
