@@ -23,8 +23,7 @@ import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Imports addresses into a secured daemon, restarts it, and lets a second member join. `RUMOR_JAVA_OPTS` sets the
-/// heap.
+/// Imports addresses into a secured daemon, restarts it, and lets a second member join.
 @NullMarked
 @Command(name = "block-list", description = "Measure the memory and the time for many small keys.")
 final class BlockListTrial implements Callable<Integer> {
@@ -33,11 +32,11 @@ final class BlockListTrial implements Callable<Integer> {
     @Option(names = "--keys", paramLabel = "N", description = "Number of addresses (${DEFAULT-VALUE}).")
     private int keys = 900_000;
 
-    @Option(names = "--shuffled", description = "Do not sort the addresses by their numbers.")
-    private boolean isShuffled;
-
     @Option(names = "--rest", paramLabel = "S", description = "Pause before reading the memory (${DEFAULT-VALUE}).")
-    private int restSeconds = 15;
+    private int restSeconds = 25;
+
+    @Option(names = "--heap", paramLabel = "MIB", description = "The -Xmx of the daemons, in MiB.")
+    private int heapMib;
 
     @Option(names = "--baseline", paramLabel = "FILE", description = "Compare with this launcher of Rumor.")
     private @Nullable Path baseline;
@@ -55,14 +54,17 @@ final class BlockListTrial implements Callable<Integer> {
 
     private Map<String, Double> measure(Path launcher) throws IOException, InterruptedException {
         Map<String, Double> rows = new LinkedHashMap<>();
+        String rumor = launcher.toAbsolutePath().toString();
+        List<String> daemon =
+                heapMib == 0 ? List.of(rumor) : List.of("env", "RUMOR_JAVA_OPTS=-Xmx" + heapMib + "m", rumor);
         try (ScratchDirectory scratch = ScratchDirectory.of("block-list");
-                Processes all = new Processes(List.of(launcher.toAbsolutePath().toString()), scratch.path())) {
+                Processes all = new Processes(daemon, scratch.path())) {
             Runtime.getRuntime().addShutdownHook(new Thread(all::close));
             AdminFiles files = AdminFiles.create(scratch.path());
             Path list = Files.write(scratch.path().resolve("list.properties"), lines());
             Processes.Daemon first = start(all, files, "n1", Map.of());
             long start = System.nanoTime();
-            all.run(all.rumor(), "import", "--node=" + first.address(), "--token-file=" + files.token(), "" + list);
+            all.run(List.of(rumor), "import", "--node=" + first.address(), "--token-file=" + files.token(), "" + list);
             finish("import", start, first, files, rows);
             all.close();
 
@@ -79,7 +81,7 @@ final class BlockListTrial implements Callable<Integer> {
 
     private List<String> lines() {
         LongStream addresses = new Random(1).longs(0, 1L << 32).distinct().limit(keys);
-        return (isShuffled ? addresses : addresses.sorted())
+        return addresses
                 .mapToObj(ip -> "blocked/%d.%d.%d.%d=1".formatted(ip >> 24, ip >> 16 & 255, ip >> 8 & 255, ip & 255))
                 .toList();
     }
