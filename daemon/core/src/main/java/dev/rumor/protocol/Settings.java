@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
@@ -83,7 +84,8 @@ public record Settings(
     /// @param maxBytes new records wait before the log reaches this size. It grows further only by one large
     ///     request, and by the records that members have to exchange before they can remove any
     /// @param age the node removes committed records that are older; 0 for no limit, or 1 s to 3650 days
-    public record Retention(long bytes, long maxBytes, Duration age, WhenFull whenFull) {
+    /// @param removals how many removed members the node remembers; the same on all members
+    public record Retention(long bytes, long maxBytes, Duration age, WhenFull whenFull, int removals) {
 
         public static final Retention DEFAULT = new Retention(256L << 20, 512L << 20, Duration.ZERO, WhenFull.MAJORITY);
 
@@ -100,6 +102,11 @@ public record Settings(
         public Retention {
             require(bytes >= 0 && maxBytes >= bytes, "retention size", bytes + " to " + maxBytes);
             require(age.isZero() || isBetween(age, Duration.ofSeconds(1), Duration.ofDays(3650)), "retention age", age);
+            require(removals >= 1 && removals <= Removal.MAX_KEPT, "number of kept removals", removals);
+        }
+
+        public Retention(long bytes, long maxBytes, Duration age, WhenFull whenFull) {
+            this(bytes, maxBytes, age, whenFull, Removal.MAX_KEPT);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import dev.rumor.host.records.ReadableLogs;
 import dev.rumor.client.Address;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Settings;
@@ -254,7 +255,8 @@ public final class Config {
                         get(NodeSettings.RETAIN_BYTES),
                         get(NodeSettings.RETAIN_HARD),
                         get(NodeSettings.RETAIN_FOR),
-                        get(NodeSettings.WHEN_FULL)),
+                        get(NodeSettings.WHEN_FULL),
+                        ReadableLogs.KEPT_REMOVALS),
                 maxPayload(),
                 get(NodeSettings.DELIVERY_BUDGET),
                 get(NodeSettings.FORGET_AFTER),

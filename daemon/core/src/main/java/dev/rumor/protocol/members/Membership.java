@@ -346,7 +346,7 @@ public final class Membership implements Roster, Timed {
         if (absence != null) {
             removeAbsence(absence);
         }
-        if (removals.size() > Removal.MAX_KEPT) {
+        if (removals.size() > settings.retention().removals()) {
             Removal oldest = Collections.min(removals.values(), Membership::compareAge);
             deleteRemoval(oldest.origin());
             changed = oldest == removal ? null : changed;
@@ -626,8 +626,9 @@ public final class Membership implements Roster, Timed {
         return removals.get(origin);
     }
 
-    /// The removed origins, without this number of the newest ones.
-    public List<Origin> removedBeforeNewest(int count) {
+    /// The removed origins, without the newest ones that fill nine tenths of the limit.
+    public List<Origin> soonForgotten() {
+        int count = settings.retention().removals() * 9 / 10;
         return removals.size() <= count
                 ? List.of()
                 : removals.values().stream()

@@ -23,9 +23,6 @@ public final class ClosedLogs {
 
     private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /// The records of a member expire after this many later removals.
-    private static final int REMOVALS_WITH_RECORDS = Removal.MAX_KEPT * 9 / 10;
-
     /// The entry of a new member can arrive after its records.
     private static final long ENTRY_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -64,7 +61,7 @@ public final class ClosedLogs {
             return;
         }
         nextClose = context.now() + CLOSE_NANOS;
-        Set<Origin> old = new LinkedHashSet<>(membership.removedBeforeNewest(REMOVALS_WITH_RECORDS));
+        Set<Origin> old = new LinkedHashSet<>(membership.soonForgotten());
         Set<Origin> expired = new LinkedHashSet<>();
         for (OriginLog log : List.copyOf(logs.all())) {
             Origin writer = membership.writerOf(log.origin());

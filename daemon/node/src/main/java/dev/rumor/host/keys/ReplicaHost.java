@@ -9,7 +9,6 @@ import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
@@ -104,7 +103,7 @@ final class ReplicaHost implements ReplicaInputs {
                 options.mustJoin(),
                 options.isTransient(),
                 node.isSecure(),
-                Removal.MAX_KEPT,
+                ReadableLogs.KEPT_REMOVALS,
                 true,
                 history.directory().isPresent(),
                 history.limits(),

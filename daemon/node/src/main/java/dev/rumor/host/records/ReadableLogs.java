@@ -20,6 +20,10 @@ import java.util.TreeMap;
 /// The part of each log that readers can see. It is updated from the events and effects of the node.
 public final class ReadableLogs {
 
+    /// The property is for `trial soak`, which cannot remove 10,000 members in its time. It is no setting, because
+    /// members with different values never agree on their list.
+    public static final int KEPT_REMOVALS = Integer.getInteger("rumor.test.kept-removals", Removal.MAX_KEPT);
+
     private static final class ReadableLog {
         /// Number of the last record that was trimmed.
         private long begin;
@@ -91,7 +95,7 @@ public final class ReadableLogs {
     /// Whether the members have stopped exchanging the records of a removed origin up to this number.
     boolean isClosed(Origin origin, long upTo) {
         Long storedUpTo = removals.get(origin);
-        return storedUpTo == null ? removals.size() >= Removal.MAX_KEPT : storedUpTo >= upTo;
+        return storedUpTo == null ? removals.size() >= KEPT_REMOVALS : storedUpTo >= upTo;
     }
 
     boolean isInMemberList(Origin origin) {
