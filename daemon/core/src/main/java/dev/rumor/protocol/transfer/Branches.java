@@ -49,9 +49,8 @@ public final class Branches {
     /// The peer has other records than this node at the same position.
     public void diverged(Link link, Origin origin) {
         OriginLog log = logs.get(origin);
-        Long before = comparedAt.get(origin);
-        if (log != null && (before == null || context.now() >= before + INTERVAL_NANOS)) {
-            comparedAt.put(origin, context.now());
+        comparedAt.values().removeIf(time -> context.now() >= time + INTERVAL_NANOS);
+        if (log != null && comparedAt.putIfAbsent(origin, context.now()) == null) {
             context.send(link, new Message.History(origin, log.newest(MAX_POSITIONS), log.skipped()));
         }
     }

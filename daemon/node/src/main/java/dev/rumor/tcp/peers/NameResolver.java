@@ -7,9 +7,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -21,10 +21,13 @@ final class NameResolver {
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().daemon().name("rumor-lookup-", 0).factory();
 
+    /// The name of a container that has ended never gets an address again.
+    private static final int MAX_UNRESOLVED = 1_024;
+
     private final RateLimitedLog warnings;
 
     /// Hosts that had no address at the last attempt. Used only on the event loop.
-    private final Set<String> unresolved = new HashSet<>();
+    private final SequencedSet<String> unresolved = new LinkedHashSet<>();
 
     NameResolver(RateLimitedLog warnings) {
         this.warnings = warnings;
@@ -59,10 +62,16 @@ final class NameResolver {
         }
     }
 
-    private void logChange(String host, boolean resolved) {
+    void logChange(String host, boolean resolved) {
+        boolean wasUnresolved = unresolved.remove(host);
         if (resolved) {
-            unresolved.remove(host);
-        } else if (unresolved.add(host)) {
+            return;
+        }
+        unresolved.add(host);
+        if (unresolved.size() > MAX_UNRESOLVED) {
+            unresolved.removeFirst();
+        }
+        if (!wasUnresolved) {
             warnings.log("cannot resolve the host name " + host + ", retrying");
         }
     }

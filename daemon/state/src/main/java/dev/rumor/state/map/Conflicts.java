@@ -104,6 +104,10 @@ final class Conflicts {
         return new Writes(0, entry.writes().newest()).covers(write.version());
     }
 
+    void forget(List<Origin> origins) {
+        origins.forEach(bypassed::remove);
+    }
+
     void bypassed(Origin origin, long after, long upTo) {
         bypassed.put(origin, new Bypassed(after, upTo));
     }

@@ -504,6 +504,7 @@ public final class StateMap implements CopyTarget {
         progress.forget(origins);
         lifetimes.forget(origins);
         unlogged.forget(origins);
+        conflicts.forget(origins);
     }
 
     public boolean isForgotten(WriteVersion write) {
