@@ -1,5 +1,6 @@
 package dev.rumor.trial;
 
+import dev.rumor.trial.soak.SoakTrial;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.consul.ConsulTrial;
 import dev.rumor.trial.fleet.FleetTrial;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
             SlowMembersTrial.class,
             MemoryTrial.class,
             BlockListTrial.class,
+            SoakTrial.class,
             ModelComparison.class,
             HttpReadersTrial.class,
             TokenCostTrial.class,
