@@ -32,6 +32,12 @@
     <release>${project.build.directory}/release</release>
     <!-- The name of the container image. Tests use another one. -->
     <image>rumor</image>
+    <!-- The processor, as Debian and Docker, the archive, SQLite and Netty name it. The profiles replace these. -->
+    <arch>amd64</arch>
+    <arch.archive>x64</arch.archive>
+    <arch.sqlite>x86_64</arch.sqlite>
+    <arch.netty>x86_64</arch.netty>
+    <runtime.depends>libc6, zlib1g</runtime.depends>
   </properties>
 
   <build>
@@ -62,14 +68,14 @@
             </configuration>
           </execution>
           <execution>
-            <id>linux-x64</id>
+            <id>linux</id>
             <phase>package</phase>
             <goals>
               <goal>single</goal>
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>assembly/linux-x64.xml</descriptor>
+                <descriptor>assembly/linux.xml</descriptor>
               </descriptors>
             </configuration>
           </execution>
@@ -114,11 +120,11 @@
               <attach>false</attach>
               <verbose>false</verbose>
               <controlDir>${project.basedir}/debian/control</controlDir>
-              <deb>${release}/rumor_${project.version}_amd64.deb</deb>
+              <deb>${release}/rumor_${project.version}_${arch}.deb</deb>
               <dataSet>
                 <data>
                   <type>archive</type>
-                  <src>${release}/rumor-${project.version}-linux-x64.tar.gz</src>
+                  <src>${release}/rumor-${project.version}-linux-${arch.archive}.tar.gz</src>
                   <excludes>**/*.service,**/*.env,*/LICENSE</excludes>
                   <mapper>
                     <type>perm</type>
@@ -231,6 +237,7 @@
               <executable>sh</executable>
               <arguments>
                 <argument>image/prepare</argument>
+                <argument>${image.files}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -247,6 +254,8 @@
                 <argument>image/build</argument>
                 <argument>${image}</argument>
                 <argument>${project.version}</argument>
+                <argument>${image.files}</argument>
+                <argument>${arch}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -348,8 +357,9 @@
                   </filterchain>
                 </copy>
                 <copy todir="${program}">
-                  <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar native/**"/>
-                  <fileset dir="${portable}" includes="native/Linux/x86_64/* native/*_x86_64.so"/>
+                  <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-*.jar native/**"/>
+                  <fileset dir="${portable}"
+                           includes="lib/*-linux-${arch.netty}.jar native/Linux/${arch.sqlite}/* native/*_${arch.netty}.so"/>
                 </copy>
                 <!-- A start-up cache records the time of each jar, and the packages contain this time. -->
                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
@@ -357,6 +367,17 @@
                 </touch>
                 <copy file="../rumor" todir="${program}"/>
                 <chmod file="${program}/rumor" perm="755"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>caches</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target unless="arm64.root">
                 <exec executable="sh" failonerror="true">
                   <env key="JAVA_HOME" path="${runtime}"/>
                   <arg file="${program}/rumor"/>
@@ -395,4 +416,67 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>on-arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <arch>arm64</arch>
+        <arch.archive>arm64</arch.archive>
+        <arch.sqlite>aarch64</arch.sqlite>
+        <arch.netty>aarch_64</arch.netty>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Builds for arm64 on another processor, from the files that `fetch-arm64` has put into arm64.root. It runs no
+           program of arm64, so the packages have no start-up caches. -->
+      <id>for-arm64</id>
+      <activation>
+        <property>
+          <name>arm64.root</name>
+        </property>
+      </activation>
+      <properties>
+        <arch>arm64</arch>
+        <arch.archive>arm64</arch.archive>
+        <arch.sqlite>aarch64</arch.sqlite>
+        <arch.netty>aarch_64</arch.netty>
+        <image>rumor-arm64</image>
+        <runtime.depends>libc6 (>= 2.38), libstdc++6, zlib1g</runtime.depends>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/arm64</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <configuration>
+                  <arguments combine.children="append">
+                    <argument>--module-path=${arm64.root}/jmods</argument>
+                    <argument>--exclude-files=**.debuginfo</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>image-files</id>
+                <configuration>
+                  <arguments combine.children="append">
+                    <argument>${arm64.root}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
