@@ -1,5 +1,7 @@
 package dev.rumor.releases;
 
+import java.time.Instant;
+import java.util.Optional;
 import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,13 +28,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Upgrades five daemons of an earlier release one at a time, while clients of that release and of this version use
 /// all of them.
 @Tag(Release.NEEDS_EARLIER)
 class RollingUpgradeIT {
+
+    private static final int HOSTS = 5;
 
     /// How long a current daemon keeps a tombstone. A daemon of 0.2 may remove it at once.
     private static final Duration REMEMBERS_DELETIONS = Duration.ofMinutes(1);
@@ -45,14 +47,15 @@ class RollingUpgradeIT {
     private Release old;
     private SecuredCluster cluster;
     private List<Host> hosts;
+    private Optional<Absences> absences = Optional.empty();
 
     @TempDir
     private Path directory;
 
-    private void startCluster(String version, String... options) throws IOException {
+    private void startCluster(String version, int size, String... options) throws IOException {
         old = Release.of(version);
         cluster = new SecuredCluster(directory, old);
-        hosts = Stream.of("n1", "n2", "n3", "n4", "n5").map(cluster::addHost).toList();
+        hosts = IntStream.rangeClosed(1, size).mapToObj(k -> cluster.addHost("n" + k)).toList();
         String[] all = Stream.concat(Stream.of("--seeds", Host.addresses(hosts)), Stream.of(options))
                 .toArray(String[]::new);
         hosts.forEach(host -> host.start(old, all));
@@ -68,32 +71,42 @@ class RollingUpgradeIT {
 
     @Test
     void aSecuredClusterOf02IsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost() throws IOException {
-        startCluster("0.2");
+        startCluster("0.2", HOSTS);
         hostsOf02.addAll(hosts);
 
         upgradeWithOneDowngrade();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.3", "0.4"})
-    void aSecuredClusterWithServicesIsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost(String version)
-            throws IOException {
-        startCluster(version);
+    @Test
+    void aSecuredClusterOf03WithServicesIsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost() throws IOException {
+        startClusterWithServices("0.3", HOSTS);
+        upgradeWithOneDowngrade();
+    }
+
+    /// Five members hear each other directly. With `-Dupgrade.hosts=20`, reports also pass members of both releases.
+    @Test
+    void aSecuredClusterOf04IsUpgradedUnderLoadWithoutALostWriteOrAFalseAbsence() throws IOException {
+        startClusterWithServices("0.4", Integer.getInteger("upgrade.hosts", HOSTS));
+        absences = Optional.of(new Absences(cluster, hosts));
+        upgradeWithOneDowngrade();
+        absences.orElseThrow().assertNoneIsFalse();
+    }
+
+    private void startClusterWithServices(String version, int size) throws IOException {
+        startCluster(version, size);
         cluster.awaitVersion(hosts, version, List.of());
         for (Host host : hosts) {
             cluster.run(old, host, "service", "add", "web", "--port=8080");
             hostsWithService.add(host);
         }
         awaitServices(hosts);
-
-        upgradeWithOneDowngrade();
     }
 
     /// The keys fill half of their limit, so each daemon removes its tombstones as early as it may.
     @Test
     void keysThatAreDeletedDuringAnUpgradeFrom04StayDeleted() throws IOException {
         String limit = "--max-keys=12";
-        startCluster("0.4", limit);
+        startCluster("0.4", HOSTS, limit);
         cluster.awaitVersion(hosts, "0.4", List.of());
         Map<String, String> expected = new TreeMap<>();
         hosts.forEach(host -> expected.put(host.name(), "deleted while this host is stopped"));
@@ -195,7 +208,9 @@ class RollingUpgradeIT {
     }
 
     private void startClients() {
-        for (Host host : hosts) {
+        // Further hosts have no writers, because the load would grow with the square of their number.
+        hosts.forEach(host -> writers.put(host, List.of()));
+        for (Host host : hosts.subList(0, HOSTS)) {
             writers.put(
                     host,
                     Stream.of(old, CURRENT)
@@ -266,6 +281,8 @@ class RollingUpgradeIT {
 
     /// The other hosts, including the one that was restarted before, accept writes while this one is stopped.
     private void replaceDaemon(Host host, Release release, String... options) {
+        absences.ifPresent(Absences::assertNoneIsFalse);
+        Instant stop = Instant.now();
         writers.get(host).forEach(Writer::daemonStops);
         host.daemon().stop();
         awaitWrites(without(host));
@@ -276,6 +293,7 @@ class RollingUpgradeIT {
         host.awaitReady();
         writers.get(host).forEach(Writer::daemonIsReady);
         cluster.awaitMembers(hosts);
+        absences.ifPresent(each -> each.restarted(host, stop));
         await("readiness of " + host).until(() -> host.get("/ready").statusCode() == 200);
         awaitServices(hosts);
     }
