@@ -71,6 +71,7 @@ final class Absences {
     /// Waits for the result of a suspicion.
     private JsonNode verdict(Host observer, Host member) {
         return await("the verdict of " + observer + " about " + member)
+                .ignoreExceptionsInstanceOf(AssertionError.class) // a busy daemon answers 503
                 .until(
                         () -> cluster.getJson(observer, "/v1/members/" + member.name()),
                         diagnosis -> !diagnosis.get("suspected").asBoolean());
