@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The deprecated names of release 0.1 in the client library and in JSON, see `docs/reference/release-0.1.md`. Applications do
-/// not use this class directly: the public types inherit their old methods from its nested types.
+/// The deprecated names of release 0.1 in the client library and in JSON, see `docs/reference/release-0.1.md`.
+/// Applications do not use this class directly: the public types inherit their old methods from its nested types.
 ///
 /// The old types [Selection] and [Told] have their own files, because programs import them by these names.
 @NullMarked

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// nginx or HAProxy with its job and its template from `docs/guides/apply.md`. Only paths, ports and `systemctl` differ.
+/// nginx or HAProxy with its job and its template from `docs/guides/apply.md`. Only paths, ports and `systemctl`
+/// differ.
 @NullMarked
 final class GuideProxy implements AutoCloseable {
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with `rumor watch --service`.
+/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with `rumor watch
+/// --service`.
 @Tag("slow")
 class ServiceDiscoveryIT {
 

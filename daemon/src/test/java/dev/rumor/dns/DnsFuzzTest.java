@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A test for the fuzzer Jazzer, see docs/internals/testing.md. A normal build uses the samples and seeded changes of them.
+/// A test for the fuzzer Jazzer, see docs/internals/testing.md. A normal build uses the samples and seeded changes
+/// of them.
 class DnsFuzzTest {
 
     private static final Optional<Catalog> CATALOG = Optional.of(SampleCatalog.create());

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Release.NEEDS_EARLIER)
 class JavaApiIT {
 
-    /// The types that `docs/reference/java.md` lists, as [PublicApiTest] checks. Nested types belong to their outer type.
+    /// The types that `docs/reference/java.md` lists, as [PublicApiTest] checks. Nested types belong to their outer
+    /// type.
     static final Pattern PUBLIC_TYPE = Pattern.compile("dev\\.rumor\\.("
             + "client\\.\\w+"
             + "|node\\.(Rumor|Config|ListenerSubscription)"

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The section "Public API" of `docs/reference/java.md` agrees with the code, and with the types that [JavaApiIT] compares.
+/// The section "Public API" of `docs/reference/java.md` agrees with the code, and with the types that [JavaApiIT]
+/// compares.
 ///
 /// `module-info` cannot express this API: public and internal types share packages, and their names must not
 /// change.

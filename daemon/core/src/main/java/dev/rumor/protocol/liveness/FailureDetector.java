@@ -1,6 +1,5 @@
 package dev.rumor.protocol.liveness;
 
-import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
@@ -8,6 +7,7 @@ import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.ReceivedNotices;
 import dev.rumor.protocol.liveness.ReportSchedule.Need;
 import dev.rumor.protocol.liveness.Verdicts.Cause;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
@@ -54,7 +54,6 @@ public final class FailureDetector {
     private final Inquiries inquiries;
     private final FailedContacts failures;
     private final Challenges challenges;
-    
 
     /// The peers whose watches have gone up since the last [#run].
     private final List<Peer> newNeighbours = new ArrayList<>();
@@ -375,7 +374,10 @@ public final class FailureDetector {
         }
         for (Watch watch : watches.all()) {
             Peer peer = watch.peer();
-            if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded(), usesOffers)) {
+            if (watch.isUp()
+                    && peer != null
+                    && !peer.isFull()
+                    && watch.hashes.compare(graph.hash(), isOverloaded(), usesOffers)) {
                 sender.compare(peer);
             }
             if (hasOutdatedRoundTrip(watch)) {

@@ -1,19 +1,16 @@
 package dev.rumor.protocol.liveness;
 
-import dev.rumor.protocol.log.Hash;
-import java.util.ArrayDeque;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Graph {
 
     /// @param news the vertices whose reports the peers of this node may lack
-    /// @param isUrgent whether a report names a further lost member, has another phase or health, or completes an edge
+    /// @param isUrgent whether a report names a further lost member, has another phase or health, or completes an
+    edge
     ///     of this node. Other nodes can need such an edge, although this node has used it before
     record Changes(List<Origin> reached, List<Origin> lost, List<Vertex> news, boolean isUrgent) {
 
@@ -107,7 +105,9 @@ final class Graph {
     }
 
     private static boolean addsFailure(Report report, @Nullable Report before) {
-        if (before == null || before.phase() != report.phase() || !before.health().equals(report.health())) {
+        if (before == null
+                || before.phase() != report.phase()
+                || !before.health().equals(report.health())) {
             return true;
         }
         for (Contact each : report.contacts()) {
@@ -348,8 +348,6 @@ final class Graph {
         Vertex vertex = vertices.get(origin);
         return vertex != null && vertex.isReachable;
     }
-
-    
 
     /// The number of reachable nodes, including this one.
     int reachable() {

@@ -2,8 +2,8 @@ package dev.rumor.protocol.liveness;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 
 /// Remembers which peers know of a report, so that it passes each link at most once. A peer has one bit in each
 /// [Vertex], like the flags of IS-IS. A missing bit costs only a further copy.

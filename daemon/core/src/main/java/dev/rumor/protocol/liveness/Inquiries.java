@@ -68,7 +68,9 @@ final class Inquiries {
         } else {
             for (Origin suspect : suspects) {
                 if (open.size() < MAX_OPEN) {
-                    open.put(new Question(peer, suspect, graph.isReachable(suspect), suspects.size() == MAX_NAMED), clock.now() + timing.suspicion());
+                    open.put(
+                            new Question(peer, suspect, graph.isReachable(suspect), suspects.size() == MAX_NAMED),
+                            clock.now() + timing.suspicion());
                 }
             }
         }

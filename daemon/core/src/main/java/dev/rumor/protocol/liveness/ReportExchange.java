@@ -1,19 +1,14 @@
 package dev.rumor.protocol.liveness;
 
-import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message.Countdown;
-import dev.rumor.protocol.message.Message.Reports;
+import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -41,7 +36,14 @@ final class ReportExchange {
 
     private long version;
 
-    ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, ReportSender sender, RandomGenerator random) {
+    ReportExchange(
+            Origin self,
+            Clock clock,
+            Timing timing,
+            Network network,
+            Graph graph,
+            ReportSender sender,
+            RandomGenerator random) {
         this.self = self;
         this.clock = clock;
         this.sender = sender;
@@ -152,7 +154,8 @@ final class ReportExchange {
         if (authenticity == Network.Authenticity.AUTHENTIC) {
             unverified.remove(report.origin());
             graph.put(report);
-        } else if (unverified.size() < MAX_UNVERIFIED && !graph.vertices().collides(report.origin()) || unverified.contains(report.origin())) {
+        } else if (unverified.size() < MAX_UNVERIFIED && !graph.vertices().collides(report.origin())
+                || unverified.contains(report.origin())) {
             unverified.add(report.origin());
             graph.put(report);
         }

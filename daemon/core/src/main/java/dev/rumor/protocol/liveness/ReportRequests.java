@@ -1,11 +1,11 @@
 package dev.rumor.protocol.liveness;
 
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.message.Message.ReportIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.rumor.protocol.message.Message.ReportIds;
 
 /// Requests each offered report from one peer. Its link can be broken, so the next peer that has offered the report
 /// gets the request a little later.
@@ -80,8 +80,6 @@ final class ReportRequests {
     private boolean lacks(long id) {
         return vertices.covering(id) == null;
     }
-
-    
 
     private void send(Peer peer, List<Long> ids) {
         if (!ids.isEmpty() && !peer.isFull()) {

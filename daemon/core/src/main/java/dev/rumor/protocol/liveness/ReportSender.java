@@ -1,21 +1,21 @@
 package dev.rumor.protocol.liveness;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import dev.rumor.protocol.log.Hash;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Countdown;
 import dev.rumor.protocol.message.Message.ReportIds;
 import dev.rumor.protocol.message.Message.ReportIds.Purpose;
 import dev.rumor.protocol.message.Message.Reports;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /// Passes reports on. They travel along the tree of the records, so each member and each zone gets one copy.
 ///
@@ -56,7 +56,8 @@ final class ReportSender {
 
     private long nextOffer = Long.MIN_VALUE;
 
-    ReportSender(Origin self, Clock clock, Timing timing, Network network, Graph graph, Watches watches, Verdicts verdicts) {
+    ReportSender(
+            Origin self, Clock clock, Timing timing, Network network, Graph graph, Watches watches, Verdicts verdicts) {
         this.verdicts = verdicts;
         this.phase = Hash.of(self) >> 1;
         this.clock = clock;
@@ -66,8 +67,6 @@ final class ReportSender {
         this.watches = watches;
         this.holders = new Holders(clock, timing, graph.vertices());
     }
-
-    
 
     Holders holders() {
         return holders;
@@ -111,7 +110,8 @@ final class ReportSender {
     /// An early offer would compete with the tree. A change of spare links can wait, until a failure makes it count.
     private void scheduleOffer(Graph.Changes changes, long batchNanos) {
         long treeNanos = timing.step() / 4 + 2 * (batchNanos + watches.longestRoundTrip());
-        boolean hasTreeFailed = changes.reached().size() <= FEW && changes.news().stream().noneMatch(each -> each.isFresh);
+        boolean hasTreeFailed =
+                changes.reached().size() <= FEW && changes.news().stream().noneMatch(each -> each.isFresh);
         long wait = changes.canChangeAnswers()
                 ? Math.min(treeNanos, hasTreeFailed ? 0 : 2 * timing.step())
                 : timing.spareLink() + Math.floorMod(phase - clock.now(), timing.spareLink());
@@ -146,8 +146,7 @@ final class ReportSender {
 
     /// A link across a partition would deliver all versions of all reports when the partition ends.
     private boolean isReady(Peer peer) {
-        return !peer.isFull()
-                && (!isSilent(peer) || graph.isReachable(peer.origin()));
+        return !peer.isFull() && (!isSilent(peer) || graph.isReachable(peer.origin()));
     }
 
     private boolean isSilent(Peer peer) {
@@ -195,7 +194,7 @@ final class ReportSender {
     /// Offers the recent reports that hear one of these members. The peer can have the report of the other end.
     void offerObservers(Peer peer, List<Origin> members) {
         List<Vertex> recent = graph.changedSince(clock.now() - timing.timeout());
-        recent.removeIf(each ->  !each.hearsAny(members));
+        recent.removeIf(each -> !each.hearsAny(members));
         offer(peer, recent);
     }
 

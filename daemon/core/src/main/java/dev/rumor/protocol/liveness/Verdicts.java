@@ -171,7 +171,8 @@ public final class Verdicts {
                 each.cause = Cause.LOST_IN_DOUBT;
                 setDeadline(each, Math.max(each.deadline, endOfDoubt));
             } else if (each.cause == Cause.LOST_IN_DOUBT) {
-                setDeadline(each, Math.min(Math.max(each.deadline, endOfDoubt), clock.now() + timing.suspicionOfMany()));
+                setDeadline(
+                        each, Math.min(Math.max(each.deadline, endOfDoubt), clock.now() + timing.suspicionOfMany()));
             } else if (lost.size() > Rings.DIRECTIONS) {
                 setDeadline(each, Math.max(each.deadline, each.unreachableAt + timing.suspicionOfMany()));
             }

@@ -1,10 +1,10 @@
 package dev.rumor.protocol.liveness;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.log.Origin;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One origin in the [Graph]. A simulation has one for each pair of members, so each field counts.
 final class Vertex {

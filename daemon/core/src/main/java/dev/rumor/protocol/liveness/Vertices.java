@@ -1,12 +1,12 @@
 package dev.rumor.protocol.liveness;
 
-import java.util.ArrayList;
-import dev.rumor.protocol.log.Hash;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.rumor.protocol.log.Origin;
-import java.util.function.Predicate;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the vertices of a [Graph] by their origins, and by the [ids][Report#id] of their reports. It is a hash table
 /// with linear probing, because the entries of a map would double the memory of the graph.

@@ -1,9 +1,9 @@
 package dev.rumor.protocol.liveness;
 
-import java.util.ArrayList;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hearing;
 import dev.rumor.protocol.message.Message.Heartbeat;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package dev.rumor.protocol.presence;
 
-import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
@@ -13,6 +12,7 @@ import dev.rumor.protocol.liveness.Peer;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.routing.Paths;
 import dev.rumor.protocol.routing.Routing;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives the failure detector the links and the signatures of this node.
 @NullMarked
-record DetectorNetwork(Context context, Settings settings, Membership membership, Links links, Routing routes, Paths paths)
+record DetectorNetwork(
+        Context context, Settings settings, Membership membership, Links links, Routing routes, Paths paths)
         implements Network {
 
     @Override

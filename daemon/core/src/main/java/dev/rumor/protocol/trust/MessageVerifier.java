@@ -95,7 +95,8 @@ public final class MessageVerifier implements Verifier {
                 canDivide(link, history) ? history : new Message.History(history.origin(), List.of(), List.of());
             case Message.Entries _,
                     Message.Heartbeat _,
-                    Message.Reports _, Message.ReportIds _,
+                    Message.Reports _,
+                    Message.ReportIds _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Attach _,

@@ -1,11 +1,5 @@
 package dev.rumor.protocol.liveness;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import java.util.Map;
-import dev.rumor.protocol.log.Origin;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static dev.rumor.protocol.liveness.ScriptedCluster.DISTANT;
 import static dev.rumor.protocol.liveness.ScriptedCluster.GENUINE;
 import static dev.rumor.protocol.liveness.ScriptedCluster.NEIGHBOUR;
@@ -17,9 +11,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.ReportIds;
 import dev.rumor.protocol.message.Message.ReportIds.Purpose;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// A node with a parent, a child and one watch.
 class OffersTest {
@@ -34,14 +34,18 @@ class OffersTest {
     @BeforeEach
     void reachAllMembers() {
         cluster.receive(
-                report(NEIGHBOUR, 1, SELF, WITNESS, DISTANT), report(WITNESS, 1, NEIGHBOUR), report(DISTANT, 1, NEIGHBOUR));
+                report(NEIGHBOUR, 1, SELF, WITNESS, DISTANT),
+                report(WITNESS, 1, NEIGHBOUR),
+                report(DISTANT, 1, NEIGHBOUR));
         cluster.run(ofSeconds(30));
         cluster.tree = List.of(parent, child);
         cluster.sentTo.clear();
     }
 
     private static Report report(Origin origin, long version, Origin... heard) {
-        List<Contact> contacts = Stream.of(heard).map(each -> new Contact(each, Report.State.HEARD, 0, 0, 100)).toList();
+        List<Contact> contacts = Stream.of(heard)
+                .map(each -> new Contact(each, Report.State.HEARD, 0, 0, 100))
+                .toList();
         return new Report(origin, version, Report.Phase.RUNNING, contacts, GENUINE);
     }
 
@@ -64,7 +68,9 @@ class OffersTest {
         assertThat(cluster.sentIds).isEqualTo(Map.of(cluster, List.of(ids(Purpose.OFFER, spare))));
 
         cluster.detector.received(cluster, ids(Purpose.REQUEST, spare, spare));
-        assertThat(cluster.sentTo.get(cluster)).flatMap(Message.Reports::reports).containsExactly(spare);
+        assertThat(cluster.sentTo.get(cluster))
+                .flatMap(Message.Reports::reports)
+                .containsExactly(spare);
     }
 
     @Test

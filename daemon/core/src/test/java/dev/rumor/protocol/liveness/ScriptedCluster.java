@@ -152,7 +152,12 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public Peer peer(Origin origin) {
-        return origin.equals(NEIGHBOUR) ? this : tree.stream().filter(each -> each.origin().equals(origin)).findAny().orElse(null);
+        return origin.equals(NEIGHBOUR)
+                ? this
+                : tree.stream()
+                        .filter(each -> each.origin().equals(origin))
+                        .findAny()
+                        .orElse(null);
     }
 
     @Override
@@ -161,7 +166,8 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
             unanswered.add(heartbeat);
             lastHeartbeat = heartbeat;
         } else if (message instanceof Message.ReportIds ids) {
-            peers.forEach(peer -> sentIds.computeIfAbsent(peer, _ -> new ArrayList<>()).add(ids));
+            peers.forEach(peer ->
+                    sentIds.computeIfAbsent(peer, _ -> new ArrayList<>()).add(ids));
         } else if (message instanceof Message.Reports reports && !peers.isEmpty()) {
             sentReports.addAll(reports.reports());
             peers.forEach(

@@ -1,14 +1,14 @@
 package dev.rumor.protocol.liveness;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import dev.rumor.protocol.log.Origin;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Origin;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 
 class VerticesTest {
 
@@ -45,7 +45,8 @@ class VerticesTest {
         assertThat(vertices.covering(vertex.report.id())).isSameAs(vertex);
         assertThat(vertices.covering(report(origin, (1L << 32) - 5).id())).isSameAs(vertex);
         assertThat(vertices.covering(report(origin, (1L << 32) + 6).id())).isNull();
-        assertThat(vertices.covering(report(origin, (1L << 32) + 3_000_000_000L).id())).isNull();
+        assertThat(vertices.covering(report(origin, (1L << 32) + 3_000_000_000L).id()))
+                .isNull();
     }
 
     @Test

@@ -8,7 +8,7 @@ import dev.rumor.protocol.message.Message;
 /// can change the reports of all members, so the limit grows with their number.
 final class FaultCostCheck {
 
-    private static final int MAX_BYTES_PER_SECOND_AND_MEMBER = 100000;
+    private static final int MAX_BYTES_PER_SECOND_AND_MEMBER = 400;
     private static final Duration PERIOD = Duration.ofSeconds(16);
 
     private final int members;
@@ -33,7 +33,6 @@ final class FaultCostCheck {
         }
         long rate = Math.round(bytes * 1e9 / (now - periodStart) / members);
         long limit = (long) MAX_BYTES_PER_SECOND_AND_MEMBER * members;
-        if (rate > 30L * members) System.out.println("COST " + rate / members + " " + members);
         if (rate > limit) {
             violations.accept("a member sends " + rate + " bytes of reports per second, but the limit is " + limit);
         }
