@@ -98,8 +98,9 @@ final class Connection implements AutoCloseable {
     }
 
     private static Connection open(Address address, InetAddress host, ConnectOptions options) throws IOException {
-        Optional<Path> token =
-                options.credentials() == null ? Optional.empty() : options.credentials().localTokenOf(address, host);
+        Optional<Path> token = options.credentials() == null
+                ? Optional.empty()
+                : options.credentials().localTokenOf(address, host);
         Optional<Socket> local = token.isEmpty()
                 ? Optional.empty()
                 : UnixSocket.open(token.get(), Math.toIntExact(options.timeout().toMillis()));

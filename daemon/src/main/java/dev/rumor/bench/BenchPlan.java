@@ -42,7 +42,7 @@ public record BenchPlan(
     private static final int MAX_WINDOW_BYTES = 4 << 20;
     private static final long MAX_OVERHEAD_BYTES = 150;
     private static final long RETAINED_ON_DISK = 256 << 20;
-    
+
     /// Lets 25 nodes fit into the heap.
     public static final long SMALL_LOG_BYTES = 16 << 20;
 

@@ -88,7 +88,8 @@ final class WarmUpCommand implements Callable<Integer> {
         ProcessBuilder builder = new ProcessBuilder(program).inheritIO();
         // The node and the credentials of the user would replace those of the data directory.
         builder.environment().keySet().removeIf(name -> name.matches("RUMOR_(CLIENT_.*|TOKEN_FILE|NODE)"));
-        builder.environment().put("RUMOR_DATA_DIR", node.rumor().dataDir().orElseThrow().toString());
+        builder.environment()
+                .put("RUMOR_DATA_DIR", node.rumor().dataDir().orElseThrow().toString());
         if (!isSecured) {
             builder.environment().put("RUMOR_NODE", node.rumor().address().toString());
         }

@@ -1,7 +1,5 @@
 package dev.rumor.daemon;
 
-import java.util.function.Consumer;
-import java.util.concurrent.locks.LockSupport;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -9,6 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// Returns the heap that a daemon has needed for its start or for a load to the system. The JVM shrinks its heap only
@@ -107,7 +107,8 @@ public final class IdleHeap {
         private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         private final HotSpotDiagnosticMXBean options =
                 ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        private final int usualFreePercent = Integer.parseInt(options.getVMOption(MIN_FREE).getValue());
+        private final int usualFreePercent =
+                Integer.parseInt(options.getVMOption(MIN_FREE).getValue());
 
         /// By default, G1 enlarges a heap by two thirds right after it has shrunk, and garbage slowly fills this space.
         @Override

@@ -26,7 +26,7 @@ class BenchReportTest {
             false,
             false,
             1,
-                BenchPlan.SMALL_LOG_BYTES);
+            BenchPlan.SMALL_LOG_BYTES);
     private static final List<Round> ROUNDS =
             List.of(round(400_000, 1_000_000, 0), round(500_000, 1_000_000, 0), round(600_000, 2_000_000, 0));
 

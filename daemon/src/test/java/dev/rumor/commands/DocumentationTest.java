@@ -31,7 +31,8 @@ class DocumentationTest {
     private static final Stdio SILENT =
             Stdio.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 
-    private static final Set<String> UPGRADE_PAGES = Set.of("docs/guides/upgrading.md", "docs/reference/release-0.1.md");
+    private static final Set<String> UPGRADE_PAGES =
+            Set.of("docs/guides/upgrading.md", "docs/reference/release-0.1.md");
 
     /// Matches "release 0.2" and "members of 0.3", but neither "0.2 ms" nor a complete version such as "0.4.0".
     private static final Pattern RELEASE = Pattern.compile(
@@ -57,7 +58,9 @@ class DocumentationTest {
 
     @Test
     void theWayFromTheReadmeToProductionHasAtMost6000Words() {
-        String way = Checkout.read("docs/README.md").split("\n## The way to production\n")[1].split("\n## ")[0];
+        String way = Checkout.read("docs/README.md")
+                .split("\n## The way to production\n")[1]
+                .split("\n## ")[0];
         List<String> pages = DocumentationPage.parse("docs/README.md", way).links();
         assertThat(pages).startsWith("../README.md").contains("guides/production.md");
 

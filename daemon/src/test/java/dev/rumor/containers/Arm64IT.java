@@ -1,6 +1,5 @@
 package dev.rumor.containers;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dev.rumor.acceptance.Program;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +57,8 @@ class Arm64IT {
     void allPackagesAndTheirBinariesAreForArm64() {
         assertThat(UNPACKED.resolve("architecture")).hasContent("arm64");
         assertThat(UNPACKED.resolve("deb/DEBIAN/control")).content().contains("Architecture: arm64", "libstdc++6");
-        assertThat(sh("find . -type f -exec readelf --file-header {} + | grep Machine:").lines())
+        assertThat(sh("find . -type f -exec readelf --file-header {} + | grep Machine:")
+                        .lines())
                 .allMatch(line -> line.endsWith("AArch64"));
     }
 
@@ -82,7 +83,8 @@ class Arm64IT {
                 exec qemu-aarch64 -cpu cortex-a72 -L "$0" "$0/opt/rumor/bin/rumor" \
                     daemon --name=n1 --data-dir=data --listen=127.0.0.1:0 --http=$1""";
         try (Program daemon = Program.start(directory, "sh", "-c", start, UNPACKED + "/image", http)) {
-            await("the ready line").until(() -> !daemon.isAlive() || !daemon.outputLines().isEmpty());
+            await("the ready line")
+                    .until(() -> !daemon.isAlive() || !daemon.outputLines().isEmpty());
             assertThat(daemon.isAlive()).as("%s", daemon.errorLines()).isTrue();
 
             String curl = "curl --fail --silent --show-error --retry 8 http://" + http + "/v1/keys/processor";
@@ -92,9 +94,10 @@ class Arm64IT {
             assertThat(Files.readString(Path.of("/proc/" + daemon.pid() + "/maps")))
                     .contains("native/libnetty_transport_native_epoll_aarch_64.so")
                     .contains("native/Linux/aarch64/libsqlitejdbc.so");
-            await("the commit").untilAsserted(() -> assertThat(directory.resolve("data/keys.db"))
-                    .content(StandardCharsets.ISO_8859_1)
-                    .contains("written-on-arm64"));
+            await("the commit")
+                    .untilAsserted(() -> assertThat(directory.resolve("data/keys.db"))
+                            .content(StandardCharsets.ISO_8859_1)
+                            .contains("written-on-arm64"));
         }
     }
 }

@@ -40,13 +40,17 @@ final class Absences {
             // A handshake ends an absence only for one failure timeout, unless heartbeats follow.
             for (Host observer : hosts) {
                 await("the heartbeats of " + host + " at " + observer)
-                        .until(() -> !verdict(observer, host).get("reachability").asString().equals("absent"));
+                        .until(() -> !verdict(observer, host)
+                                .get("reachability")
+                                .asString()
+                                .equals("absent"));
             }
             restarts.add(new SlowRestart(host, stop, Instant.now()));
         }
         assertThat(hosts)
                 .as("the members that have recorded the restart of %s", host)
-                .anyMatch(observer -> changes(observer, host).stream().anyMatch(each -> time(each).isAfter(stop)));
+                .anyMatch(observer -> changes(observer, host).stream()
+                        .anyMatch(each -> time(each).isAfter(stop)));
     }
 
     /// Call this before each stop, because a daemon keeps only its last changes, and only in memory.

@@ -37,8 +37,9 @@ class PublicApiTest {
     /// Only the types of these libraries may appear in the API.
     private static final Pattern FOREIGN_API = Pattern.compile("(java|io\\.micrometer)\\..*");
 
-    private static final String SECTION =
-            Checkout.read("docs/reference/java.md").split("\n## Public API\n")[1].split("\n## ")[0];
+    private static final String SECTION = Checkout.read("docs/reference/java.md")
+            .split("\n## Public API\n")[1]
+            .split("\n## ")[0];
 
     private static final Set<Class<?>> PUBLIC_TYPES = find("(?<=`)dev\\.rumor\\.[\\w.*]+", SECTION)
             .flatMap(PublicApiTest::resolve)

@@ -1,7 +1,5 @@
 package dev.rumor.releases;
 
-import java.time.Instant;
-import java.util.Optional;
 import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -55,7 +55,9 @@ class RollingUpgradeIT {
     private void startCluster(String version, int size, String... options) throws IOException {
         old = Release.of(version);
         cluster = new SecuredCluster(directory, old);
-        hosts = IntStream.rangeClosed(1, size).mapToObj(k -> cluster.addHost("n" + k)).toList();
+        hosts = IntStream.rangeClosed(1, size)
+                .mapToObj(k -> cluster.addHost("n" + k))
+                .toList();
         String[] all = Stream.concat(Stream.of("--seeds", Host.addresses(hosts)), Stream.of(options))
                 .toArray(String[]::new);
         hosts.forEach(host -> host.start(old, all));

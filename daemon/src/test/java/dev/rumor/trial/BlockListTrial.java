@@ -1,13 +1,12 @@
 package dev.rumor.trial;
 
-import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.Credentials;
-import org.jspecify.annotations.Nullable;
-import dev.rumor.client.RumorClient;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.Processes;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
+import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -73,7 +73,8 @@ final class BlockListTrial implements Callable<Integer> {
             finish("restart", start, first, files, rows);
 
             start = System.nanoTime();
-            Processes.Daemon second = start(all, files, "n2", Map.of("seeds", first.address().toString()));
+            Processes.Daemon second =
+                    start(all, files, "n2", Map.of("seeds", first.address().toString()));
             finish("new member", start, second, files, rows);
         }
         return rows;
@@ -100,14 +101,19 @@ final class BlockListTrial implements Callable<Integer> {
             throws IOException, InterruptedException {
         try (RumorClient client =
                 RumorClient.connect(daemon.address(), new ConnectOptions(LIMIT, Credentials.token(files.token())))) {
-            await("all keys").atMost(LIMIT).until(() -> client.health()
-                    .filter(health -> health.synchronised() && health.keys().count() >= keys)
-                    .isPresent());
+            await("all keys")
+                    .atMost(LIMIT)
+                    .until(() -> client.health()
+                            .filter(health ->
+                                    health.synchronised() && health.keys().count() >= keys)
+                            .isPresent());
         }
         rows.put(step + ": s", (System.nanoTime() - start) / 1e9);
         Thread.sleep(Duration.ofSeconds(restSeconds));
         Process process = daemon.process();
-        rows.put(step + ": CPU of the daemon, s", process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3);
+        rows.put(
+                step + ": CPU of the daemon, s",
+                process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3);
         rows.put(step + ": resident, MiB", IdleDaemon.residentBytes(process.pid()) / (1 << 20));
     }
 }

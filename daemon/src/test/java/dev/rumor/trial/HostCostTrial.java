@@ -33,7 +33,8 @@ final class HostCostTrial implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.of("host-cost");
-                Processes ofCheckout = processes(Path.of("rumor"), scratch.path().resolve("new"));
+                Processes ofCheckout =
+                        processes(Path.of("rumor"), scratch.path().resolve("new"));
                 Processes ofRelease = processes(baseline, scratch.path().resolve("old"))) {
             AdminFiles files = AdminFiles.create(scratch.path());
             Host current = Host.start(ofCheckout, files, "n1", "");
@@ -55,7 +56,9 @@ final class HostCostTrial implements Callable<Integer> {
 
     private static Processes processes(Path launcher, Path directory) throws IOException {
         List<String> rumor = List.of(
-                "env", "RUMOR_DATA_DIR=" + directory.resolve("n1"), launcher.toAbsolutePath().toString());
+                "env",
+                "RUMOR_DATA_DIR=" + directory.resolve("n1"),
+                launcher.toAbsolutePath().toString());
         Processes processes = new Processes(rumor, Files.createDirectory(directory));
         Runtime.getRuntime().addShutdownHook(new Thread(processes::close));
         return processes;

@@ -53,7 +53,7 @@ final class SlowMembersTrial implements Callable<Integer> {
             false,
             false,
             0,
-                BenchPlan.SMALL_LOG_BYTES);
+            BenchPlan.SMALL_LOG_BYTES);
 
     @Option(names = "--seconds", paramLabel = "S", description = "Duration of the flood (${DEFAULT-VALUE}).")
     private int seconds = 600;

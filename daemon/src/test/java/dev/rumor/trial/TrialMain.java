@@ -1,12 +1,12 @@
 package dev.rumor.trial;
 
-import dev.rumor.trial.soak.SoakTrial;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.consul.ConsulTrial;
 import dev.rumor.trial.fleet.FleetTrial;
 import dev.rumor.trial.history.HistoryTrial;
 import dev.rumor.trial.micro.MicroTrial;
 import dev.rumor.trial.peers.PeersTrial;
+import dev.rumor.trial.soak.SoakTrial;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -86,7 +86,9 @@ final class HandshakeProvider extends Provider {
         if (!(key instanceof PublicKey other && isCurve(other.getParams(), curve))) {
             throw new InvalidKeyException("not a public key of " + curve.getName());
         }
-        return SubjectPublicKeyInfo.getInstance(key.getEncoded()).getPublicKeyData().getOctets();
+        return SubjectPublicKeyInfo.getInstance(key.getEncoded())
+                .getPublicKeyData()
+                .getOctets();
     }
 
     private static final class Signer extends SignatureSpi {

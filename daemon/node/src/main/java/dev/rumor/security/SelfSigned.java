@@ -119,7 +119,8 @@ final class SelfSigned {
         if (!hosts.isEmpty()) {
             builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
         }
-        return new CertifiedKey(keys.getPrivate(), Certificates.decode(builder.build(signer).getEncoded()));
+        return new CertifiedKey(
+                keys.getPrivate(), Certificates.decode(builder.build(signer).getEncoded()));
     }
 
     private static byte[] sign(KeyPair keys, byte[] content) {

@@ -1,7 +1,6 @@
 package dev.rumor.tcp;
 
 import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.LocalSocket;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -32,9 +31,8 @@ final class SocketFile {
         delete(hidden, directory);
         Files.createDirectory(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        ChannelFuture bound = bootstrap
-                .channel(EpollServerDomainSocketChannel.class)
-                .bind(new DomainSocketAddress(hidden.toFile()));
+        ChannelFuture bound =
+                bootstrap.channel(EpollServerDomainSocketChannel.class).bind(new DomainSocketAddress(hidden.toFile()));
         try {
             if (!bound.awaitUninterruptibly().isSuccess()) {
                 throw new IOException(bound.cause());

@@ -43,10 +43,14 @@ class LocalSocketTest extends SecuredNodes {
     private void start(String name) throws IOException {
         Path data = file(name);
         Map<String, String> settings = Map.of(
-                "secret-file", file("secret").toString(),
-                "data-dir", data.toString(),
-                "ephemeral", "false",
-                "log-changes", "true");
+                "secret-file",
+                file("secret").toString(),
+                "data-dir",
+                data.toString(),
+                "ephemeral",
+                "false",
+                "log-changes",
+                "true");
         node = nodes.start("n1", settings).ready().join();
         token = Token.read(data.resolve(Token.LOCAL_FILE));
         socket = data.resolve(LocalSocket.FILE);
@@ -66,8 +70,7 @@ class LocalSocketTest extends SecuredNodes {
     private String logOfChange(RumorClient client) {
         String name = "web" + System.nanoTime();
         client.register(ServiceDefinition.of(name, 80));
-        return await()
-                .atMost(TIMEOUT)
+        return await().atMost(TIMEOUT)
                 .until(() -> log().lines().filter(line -> line.contains(name)).toList(), lines -> !lines.isEmpty())
                 .getFirst();
     }
@@ -151,6 +154,7 @@ class LocalSocketTest extends SecuredNodes {
 
         assertThatThrownBy(() -> RumorClient.connect(node.address(), options))
                 .isInstanceOfSatisfying(
-                        RumorException.class, failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNREACHABLE));
+                        RumorException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNREACHABLE));
     }
 }

@@ -90,7 +90,9 @@ final class Table {
         if (!outcome.isCorrect()) {
             return Verdict.MISSED;
         }
-        boolean isRelative = target.reference().filter(select -> !select.apply(cell).equals(cell)).isPresent();
+        boolean isRelative = target.reference()
+                .filter(select -> !select.apply(cell).equals(cell))
+                .isPresent();
         if (!checksFigures && (isRelative || !target.limits().isEmpty())) {
             return Verdict.NOT_COMPARED;
         }
@@ -100,7 +102,8 @@ final class Table {
         if (isRelative && reference(cell).isEmpty()) {
             return Verdict.NOT_COMPARED;
         }
-        boolean isMet = !isRelative || ratio(cell).filter(each -> each <= target.maxRatio()).isPresent();
+        boolean isMet = !isRelative
+                || ratio(cell).filter(each -> each <= target.maxRatio()).isPresent();
         return isMet ? Verdict.MET : Verdict.MISSED;
     }
 

@@ -1,7 +1,5 @@
 package dev.rumor.trial.soak;
 
-import java.util.HashMap;
-import dev.rumor.node.TestTimeout;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.CheckDefinition;
@@ -18,10 +16,12 @@ import dev.rumor.client.Wait;
 import dev.rumor.dns.DnsTestClient;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -90,11 +90,15 @@ final class Churn implements AutoCloseable {
     }
 
     private static List<KeyChange> deletions(String prefix, int count) {
-        return IntStream.range(0, count).mapToObj(k -> KeyChange.delete(prefix + k)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(k -> KeyChange.delete(prefix + k))
+                .toList();
     }
 
     private static List<KeyChange> changes(String prefix, int count) {
-        return IntStream.range(0, count).mapToObj(k -> KeyChange.set(prefix + k, VALUE)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(k -> KeyChange.set(prefix + k, VALUE))
+                .toList();
     }
 
     private static List<KeyChange> expiring(String prefix, int count, Duration ttl) {
@@ -156,7 +160,8 @@ final class Churn implements AutoCloseable {
         try (ScratchDirectory data = ScratchDirectory.of(name)) {
             Map<String, String> settings = new HashMap<>(
                     number % 4 == 0
-                            ? Map.of("transient", "true", "data-dir", data.path().toString())
+                            ? Map.of(
+                                    "transient", "true", "data-dir", data.path().toString())
                             : Map.of("ephemeral", "true"));
             settings.put("name", name);
             settings.put("listen", "127.0.0.1:0");

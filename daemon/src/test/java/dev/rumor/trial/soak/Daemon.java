@@ -1,12 +1,12 @@
 package dev.rumor.trial.soak;
 
-import dev.rumor.node.TestTimeout;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.acceptance.Program;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
+import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -112,8 +112,8 @@ final class Daemon implements AutoCloseable {
     }
 
     private HttpURLConnection open(Address server, String path) throws IOException {
-        HttpURLConnection request =
-                (HttpURLConnection) URI.create("http://" + server + path).toURL().openConnection();
+        HttpURLConnection request = (HttpURLConnection)
+                URI.create("http://" + server + path).toURL().openConnection();
         request.setRequestProperty("Authorization", bearer);
         request.setReadTimeout((int) TestTimeout.LIMIT.toMillis());
         return request;

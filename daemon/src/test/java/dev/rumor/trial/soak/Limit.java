@@ -24,9 +24,11 @@ enum Limit {
         long reads = (long) fills * Churn.READS_PER_FILL;
         return switch (this) {
             case RECORD_LOG -> metric(daemon, "rumor_log_trimmed_bytes_total") > 0;
-            case HISTORY -> !client.readHistory(HistoryQuery.ofPrefix("ended/0/")).isComplete();
+            case HISTORY ->
+                !client.readHistory(HistoryQuery.ofPrefix("ended/0/")).isComplete();
             case TOMBSTONES_AND_DELETIONS ->
-                metric(daemon, "rumor_deletions_remembered_seconds") < Duration.ofDays(30).toSeconds();
+                metric(daemon, "rumor_deletions_remembered_seconds")
+                        < Duration.ofDays(30).toSeconds();
             case ENDED_ROLLOUTS -> hasDropped(client.rollouts().size(), fills);
             case READERS_OF_KEYS -> hasDropped(sample.count("dev.rumor.usage.UsageTable$Reads"), reads);
             case CONSUL_VERSIONS -> hasDropped(sample.count("dev.rumor.consul.index.ContentVersion"), 2 * reads);

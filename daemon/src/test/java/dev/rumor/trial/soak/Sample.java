@@ -35,7 +35,8 @@ record Sample(long heapBytes, long openFiles, long diskBytes, Map<String, Long> 
         if (heap == 0) {
             throw new IOException("no histogram of " + daemon + ": " + histogram);
         }
-        long disk = list(daemon.dataDirectory()).stream().mapToLong(File::length).sum();
+        long disk =
+                list(daemon.dataDirectory()).stream().mapToLong(File::length).sum();
         return new Sample(heap, list(Path.of("/proc", pid, "fd")).size(), disk, objects);
     }
 

@@ -1,23 +1,23 @@
 package dev.rumor.trial.soak;
 
-import java.util.function.IntPredicate;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import java.time.Duration;
-import java.util.EnumSet;
-import dev.rumor.deploy.ExternalTool;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.rumor.trial.MachineDescription;
-import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import dev.rumor.trial.ScratchDirectory;
-import java.util.Set;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.deploy.ExternalTool;
+import dev.rumor.trial.MachineDescription;
+import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

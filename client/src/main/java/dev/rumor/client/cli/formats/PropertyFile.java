@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.formats;
 
-import java.util.Comparator;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

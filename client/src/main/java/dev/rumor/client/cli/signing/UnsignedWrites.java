@@ -1,8 +1,5 @@
 package dev.rumor.client.cli.signing;
 
-import java.util.HashSet;
-import java.util.function.Predicate;
-import java.util.Set;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
@@ -13,10 +10,13 @@ import dev.rumor.client.text.ManifestKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

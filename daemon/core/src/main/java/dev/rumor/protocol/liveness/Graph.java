@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Graph {
 
     /// @param news the vertices whose reports the peers of this node may lack
-    /// @param isUrgent whether a report names a further lost member, has another phase or health, or completes an
-    edge
-    ///     of this node. Other nodes can need such an edge, although this node has used it before
+    /// @param isUrgent whether a report names a further lost member, has another phase or health, or completes
+    ///     an edge of this node. Other nodes can need such an edge, although this node has used it before
     record Changes(List<Origin> reached, List<Origin> lost, List<Vertex> news, boolean isUrgent) {
 
         /// Otherwise, only links have changed that no path needs at the moment.

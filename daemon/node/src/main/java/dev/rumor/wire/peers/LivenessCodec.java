@@ -1,6 +1,5 @@
 package dev.rumor.wire.peers;
 
-import dev.rumor.proto.peer.v2.ReportIds;
 import static dev.rumor.wire.frame.FieldChecks.checkBase64;
 import static dev.rumor.wire.frame.FieldChecks.checkRange;
 import static dev.rumor.wire.frame.FieldChecks.decodeAll;
@@ -10,6 +9,7 @@ import dev.rumor.proto.peer.v2.Contact;
 import dev.rumor.proto.peer.v2.Countdown;
 import dev.rumor.proto.peer.v2.Heartbeat;
 import dev.rumor.proto.peer.v2.Notice;
+import dev.rumor.proto.peer.v2.ReportIds;
 import dev.rumor.proto.peer.v2.Reports;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;

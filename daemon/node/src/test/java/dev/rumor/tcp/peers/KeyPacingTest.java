@@ -44,8 +44,12 @@ class KeyPacingTest {
         assertThat(send("n1", CHANGE, true, 1)).as("a client waits").isZero();
         assertThat(send("n2", CHANGE, false, 1)).as("forwarded").isZero();
         assertThat(send("n1", CHANGE, false, 2)).as("the peer is behind").isZero();
-        assertThat(send("n1", Arrays.copyOf(CHANGE, 20_000), false, 1)).as("large").isZero();
-        assertThat(send("n1", RecordCodec.encode("", CHANGE), false, 1)).as("a broadcast").isZero();
+        assertThat(send("n1", Arrays.copyOf(CHANGE, 20_000), false, 1))
+                .as("large")
+                .isZero();
+        assertThat(send("n1", RecordCodec.encode("", CHANGE), false, 1))
+                .as("a broadcast")
+                .isZero();
     }
 
     private long send(String name, byte[] record, boolean isUrgent, long upTo) {

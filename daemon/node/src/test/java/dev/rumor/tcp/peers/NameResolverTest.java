@@ -15,8 +15,8 @@ class NameResolverTest {
     @Test
     void forgetsTheNamesOfVanishedHostsButNotOneThatItStillTries() {
         List<String> lines = new ArrayList<>();
-        NameResolver resolver =
-                new NameResolver(new RateLimitedLog(lines::add, () -> Duration.ofHours(lines.size()).toNanos()));
+        NameResolver resolver = new NameResolver(new RateLimitedLog(
+                lines::add, () -> Duration.ofHours(lines.size()).toNanos()));
 
         for (int k = 0; k < 2_000; k++) {
             resolver.logChange("seed", false);

@@ -1,8 +1,8 @@
 package dev.rumor.simulation.detection;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import dev.rumor.protocol.message.Message;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /// Limits the bytes that the average member sends for reports, offers and inquiries, whatever the faults are. A fault
 /// can change the reports of all members, so the limit grows with their number.

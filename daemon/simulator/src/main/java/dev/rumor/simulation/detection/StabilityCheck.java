@@ -88,7 +88,8 @@ final class StabilityCheck {
                     Message.Fetch _,
                     Message.History _,
                     Message.Receipts _,
-                    Message.Reports _, Message.ReportIds _,
+                    Message.Reports _,
+                    Message.ReportIds _,
                     Message.Runs _,
                     Message.Unavailable _ -> false;
         };

@@ -43,7 +43,8 @@ public enum TrafficKind {
                     Message.Hello _,
                     Message.Refusal _,
                     Message.Heartbeat _,
-                    Message.Reports _, Message.ReportIds _,
+                    Message.Reports _,
+                    Message.ReportIds _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Entries _ -> MEMBERS;

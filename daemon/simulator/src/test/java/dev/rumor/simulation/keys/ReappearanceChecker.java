@@ -193,7 +193,8 @@ final class ReappearanceChecker implements SimulationObserver {
         if (event instanceof Event.Received(long _, Message.Reports message)) {
             // A peer passes on the reports of the members that it reaches.
             for (Report report : message.reports()) {
-                namesByHash.put(Report.originHashOf(report.id()), report.origin().name());
+                namesByHash.put(
+                        Report.originHashOf(report.id()), report.origin().name());
                 heardOf(host, report.origin().name());
                 reportedAt.put(new Reported(host, report.origin().name()), simulation.now());
             }

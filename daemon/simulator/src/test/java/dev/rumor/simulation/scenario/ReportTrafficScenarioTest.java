@@ -1,21 +1,21 @@
 package dev.rumor.simulation.scenario;
 
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.SimulationOptions;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import dev.rumor.simulation.SimulatedHost;
-import dev.rumor.simulation.SimulationObserver;
-import dev.rumor.simulation.SimulationOptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rumor.protocol.cluster.Report;
-import dev.rumor.protocol.message.Message;
-import dev.rumor.simulation.network.Zones;
 
 /// How often the reports travel in a tree of 100 members in five zones.
 @Tag("slow")

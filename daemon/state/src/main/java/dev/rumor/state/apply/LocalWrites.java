@@ -1,7 +1,5 @@
 package dev.rumor.state.apply;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
@@ -16,7 +14,9 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 

@@ -120,10 +120,7 @@ public final class WriteLimits {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
         return findProblemOfMemory(
-                memory(growth),
-                ofUnknownKeys,
-                memory() + memory(total),
-                entries.derivedMemory() + total.derived());
+                memory(growth), ofUnknownKeys, memory() + memory(total), entries.derivedMemory() + total.derived());
     }
 
     /// For [SystemKeys] that clients can add in any number.
@@ -163,9 +160,8 @@ public final class WriteLimits {
     /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
     /// still have [Limits#tombstoneReserve].
     private String findProblemOfTombstones(long added, long memory, long derived) {
-        Map.Entry<Long, String> tightest = lower(
-                limits.withDerived(derived).maxMemory(),
-                others(derived).maxMemory(memory()));
+        Map.Entry<Long, String> tightest =
+                lower(limits.withDerived(derived).maxMemory(), others(derived).maxMemory(memory()));
         Map.Entry<Long, String> smallest = smallest(derived);
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);

@@ -188,9 +188,7 @@ public final class MemoryShortage {
         long derived =
                 statesMemory && others.needsDerived() ? context.map().entries().derivedMemory() : 0;
         state(MemberCapacities.DERIVED_MEMORY, derived == 0 ? "" : Long.toString(roundUp(derived)));
-        state(
-                MemberCapacities.MEMORY,
-                statesMemory ? Long.toString(roundUp(writeLimits.memory())) : "");
+        state(MemberCapacities.MEMORY, statesMemory ? Long.toString(roundUp(writeLimits.memory())) : "");
         stateShortage();
     }
 

@@ -1,10 +1,10 @@
 package dev.rumor.state.entry;
 
-import java.util.Arrays;
-import java.util.function.ToLongFunction;
 import dev.rumor.protocol.log.Hash;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package dev.rumor.state.entry;
 
-import java.util.ArrayList;
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -253,8 +253,8 @@ public final class KeyEntry {
     /// if the other value had expired.
     public boolean conflictsWith(KeyEntry other) {
         boolean isExpired = other.isTombstone() && !other.lifetime().isPermanent();
-        boolean isUndo =
-                attributes().rank() != null && Rank.of(this).equals(Rank.of(other).undo());
+        boolean isUndo = attributes().rank() != null
+                && Rank.of(this).equals(Rank.of(other).undo());
         return (isUndo || !writes().covers(other.version())) && !isExpired && !Arrays.equals(value, other.value);
     }
 

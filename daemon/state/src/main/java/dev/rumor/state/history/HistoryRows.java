@@ -1,6 +1,5 @@
 package dev.rumor.state.history;
 
-import org.jspecify.annotations.Nullable;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes the revisions of each key as one row. A large value has a row of its own, so that a write or a list of
 /// the key does not read it.

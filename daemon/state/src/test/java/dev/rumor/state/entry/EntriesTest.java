@@ -45,9 +45,11 @@ class EntriesTest {
                 assertThat(entries.list("b"))
                         .isEqualTo(new ArrayList<>(expected.subMap("b", "c").values()));
                 assertThat(entries.stream("b")).isEqualTo(entries.list("b"));
-                assertThat(entries.countBefore(key)).isEqualTo(expected.headMap(key).size());
+                assertThat(entries.countBefore(key))
+                        .isEqualTo(expected.headMap(key).size());
                 assertThat(entries.range(key, KeyRange.OPEN).hash())
-                        .isEqualTo(Entries.of(List.copyOf(expected.tailMap(key).values())).hash());
+                        .isEqualTo(Entries.of(List.copyOf(expected.tailMap(key).values()))
+                                .hash());
                 entries = k % 3_000 == 0 ? Entries.of(entries.list("")) : entries;
                 assertThat(entries.size()).isEqualTo(expected.size());
                 assertThat(entries.memory())
