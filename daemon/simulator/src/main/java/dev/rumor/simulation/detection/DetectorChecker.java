@@ -161,7 +161,7 @@ public final class DetectorChecker implements SimulationObserver {
 
     @Override
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
-        faultCost.sent(message, bytes);
+        faultCost.sent(from, message);
         if (mustBeIdle()) {
             stability.messageSent(from, to, message);
             idleCost.sent(bytes);

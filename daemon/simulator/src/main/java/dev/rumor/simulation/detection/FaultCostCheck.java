@@ -1,19 +1,35 @@
 package dev.rumor.simulation.detection;
 
-import dev.rumor.protocol.message.Message;
-import java.time.Duration;
 import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.protocol.message.Message;
 
-/// Limits the bytes that the average member sends for reports, offers and inquiries, whatever the faults are. A fault
-/// can change the reports of all members, so the limit grows with their number.
+/// Limits the traffic of reports under any faults. Their number follows that of the faults, so the limit is the number
+/// of copies that the average member gets of each new report. An id counts as a tenth of a copy.
 final class FaultCostCheck {
 
-    private static final int MAX_BYTES_PER_SECOND_AND_MEMBER = 400;
+    /// In a mesh, and with an older release, a report can arrive on each watch.
+    private static final double MAX_COPIES = 8;
+
+    private static final double MAX_COPIES_WITH_OFFERS = 2.5;
+    private static final double COPIES_PER_ID = 0.1;
     private static final Duration PERIOD = Duration.ofSeconds(16);
 
     private final int members;
     private final Consumer<String> violations;
-    private long bytes;
+    private final Set<Long> known = new HashSet<>();
+
+    /// The hosts that have sent ids in this period, and whether all did in the one before.
+    private final BitSet offering = new BitSet();
+
+    private boolean haveAllOffered;
+    private int knownBefore;
+    private double copies;
     private long periodStart;
 
     FaultCostCheck(int members, Consumer<String> violations) {
@@ -21,9 +37,13 @@ final class FaultCostCheck {
         this.violations = violations;
     }
 
-    void sent(Message message, int messageBytes) {
-        if (message instanceof Message.Reports || message instanceof Message.ReportIds) {
-            bytes += messageBytes;
+    void sent(SimulatedHost from, Message message) {
+        if (message instanceof Message.Reports reports) {
+            reports.reports().forEach(each -> known.add(each.id()));
+            copies += reports.reports().size() + COPIES_PER_ID * reports.recent().size();
+        } else if (message instanceof Message.ReportIds ids) {
+            offering.set(from.number());
+            copies += COPIES_PER_ID * ids.ids().size();
         }
     }
 
@@ -31,12 +51,19 @@ final class FaultCostCheck {
         if (now - periodStart < PERIOD.toNanos()) {
             return;
         }
-        long rate = Math.round(bytes * 1e9 / (now - periodStart) / members);
-        long limit = (long) MAX_BYTES_PER_SECOND_AND_MEMBER * members;
-        if (rate > limit) {
-            violations.accept("a member sends " + rate + " bytes of reports per second, but the limit is " + limit);
+        // Comparisons also repeat the current report of each member.
+        int reports = known.size() - knownBefore + members;
+        double each = copies / members / reports;
+        boolean doAllOffer = offering.cardinality() == members;
+        double limit = haveAllOffered && doAllOffer ? MAX_COPIES_WITH_OFFERS : MAX_COPIES;
+        if (each > limit) {
+            violations.accept(String.format(
+                    Locale.ROOT, "a member gets %.1f copies of %d reports, but the limit is %.1f", each, reports, limit));
         }
-        bytes = 0;
+        haveAllOffered = doAllOffer;
+        offering.clear();
+        knownBefore = known.size();
+        copies = 0;
         periodStart = now;
     }
 }
