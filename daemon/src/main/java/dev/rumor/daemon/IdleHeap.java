@@ -8,7 +8,8 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Returns the heap that a daemon has needed for its start or for a load to the system. The JVM shrinks its heap only
@@ -46,7 +47,10 @@ public final class IdleHeap {
         void shrink();
 
         /// Leaves some garbage, but does not pause the daemon.
-        void shrinkConcurrently();
+        ///
+        /// @param isBusyAfter receives the time since the call
+        /// @return false if a load has ended the attempt
+        boolean shrinkConcurrently(Predicate<Duration> isBusyAfter);
     }
 
     private final Heap heap;
@@ -86,15 +90,20 @@ public final class IdleHeap {
         if (intervalsToWait > 0) {
             intervalsToWait--;
         } else if (wasBusy && !isBusy && heap.size() > shrunkSize + MIN_GROWTH_BYTES) {
+            intervalsToWait = INTERVALS_BETWEEN_COLLECTIONS;
             if (heap.oldBytes() <= MAX_OLD_BYTES) {
                 heap.shrink();
-            } else {
-                heap.shrinkConcurrently();
+            } else if (!heap.shrinkConcurrently(this::isBusyAfter)) {
+                return;
             }
             shrunkSize = heap.size();
             wasBusy = false;
-            intervalsToWait = INTERVALS_BETWEEN_COLLECTIONS;
         }
+    }
+
+    /// @param time since the end of the last interval
+    private boolean isBusyAfter(Duration time) {
+        return heap.allocated() - allocated >= IDLE_BYTES * (1 + time.toMillis() / INTERVAL.toMillis());
     }
 
     public static final class JvmHeap implements Heap {
@@ -141,38 +150,45 @@ public final class IdleHeap {
 
         @Override
         public void shrink() {
-            withoutFreeHeap(_ -> System.gc());
+            withoutFreeHeap(() -> {
+                System.gc();
+                return true;
+            });
         }
 
         @Override
-        public void shrinkConcurrently() {
-            ManagementFactory.getGarbageCollectorMXBeans().stream()
+        public boolean shrinkConcurrently(Predicate<Duration> isBusyAfter) {
+            return ManagementFactory.getGarbageCollectorMXBeans().stream()
                     .filter(each -> each.getName().equals("G1 Concurrent GC"))
-                    .forEach(cycles -> withoutFreeHeap(jvm -> runCycle(jvm, cycles)));
+                    .allMatch(cycles -> withoutFreeHeap(() -> runCycle(cycles, isBusyAfter)));
         }
 
-        /// Only the periodic collection (JEP 346) lets a running program request a concurrent cycle.
-        private static void runCycle(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean cycles) {
-            String period = jvm.getVMOption(PERIOD).getValue();
+        /// Only the periodic collection (JEP 346) lets a running program request a concurrent cycle. It does not start
+        /// under load.
+        private boolean runCycle(GarbageCollectorMXBean cycles, Predicate<Duration> isBusyAfter) {
+            String period = options.getVMOption(PERIOD).getValue();
             long before = cycles.getCollectionCount();
-            jvm.setVMOption(PERIOD, "1000");
-            for (int k = 0; k < MAX_POLLS && cycles.getCollectionCount() == before; k++) {
+            options.setVMOption(PERIOD, "1000");
+            boolean isBusy = false;
+            for (int k = 1; k <= MAX_POLLS && !isBusy && cycles.getCollectionCount() == before; k++) {
                 LockSupport.parkNanos(POLL.toNanos());
+                isBusy = isBusyAfter.test(Duration.ofMillis(k * POLL.toMillis()));
             }
-            jvm.setVMOption(PERIOD, period);
+            options.setVMOption(PERIOD, period);
+            return !isBusy;
         }
 
         /// The collector keeps up to 70 % of the heap free. That suits a busy daemon, so it changes only for this
         /// collection.
-        private static void withoutFreeHeap(Consumer<HotSpotDiagnosticMXBean> collection) {
-            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            String minFree = jvm.getVMOption(MIN_FREE).getValue();
-            String maxFree = jvm.getVMOption(MAX_FREE).getValue();
-            jvm.setVMOption(MIN_FREE, "0");
-            jvm.setVMOption(MAX_FREE, "0");
-            collection.accept(jvm);
-            jvm.setVMOption(MAX_FREE, maxFree);
-            jvm.setVMOption(MIN_FREE, minFree);
+        private boolean withoutFreeHeap(BooleanSupplier collection) {
+            String minFree = options.getVMOption(MIN_FREE).getValue();
+            String maxFree = options.getVMOption(MAX_FREE).getValue();
+            options.setVMOption(MIN_FREE, "0");
+            options.setVMOption(MAX_FREE, "0");
+            boolean result = collection.getAsBoolean();
+            options.setVMOption(MAX_FREE, maxFree);
+            options.setVMOption(MIN_FREE, minFree);
+            return result;
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.daemon;
 
+import java.time.Duration;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ class IdleHeapTest {
         private long size = 200 * MIB;
         private long old = 10 * MIB;
         private int collections;
+        private long allocatedInCycle;
 
         @Override
         public long allocated() {
@@ -42,8 +45,11 @@ class IdleHeapTest {
         }
 
         @Override
-        public void shrinkConcurrently() {
-            size = old;
+        public boolean shrinkConcurrently(Predicate<Duration> isBusyAfter) {
+            allocated += allocatedInCycle;
+            boolean isBusy = isBusyAfter.test(Duration.ofSeconds(10));
+            size = isBusy ? size : old;
+            return !isBusy;
         }
     }
 
@@ -102,6 +108,18 @@ class IdleHeapTest {
         heap.old = 150 * MIB;
         pass(100, 0);
         assertThat(heap.collections).isZero();
+        assertThat(heap.size).isEqualTo(heap.old);
+    }
+
+    @Test
+    void aLoadEndsAConcurrentCycleAndTheNextPauseRepeatsIt() {
+        heap.old = 150 * MIB;
+        heap.allocatedInCycle = 50 * MIB;
+        pass(1, 0);
+        assertThat(heap.size).isEqualTo(200 * MIB);
+
+        heap.allocatedInCycle = 2 * MIB; // little for a cycle of this length
+        pass(100, 0);
         assertThat(heap.size).isEqualTo(heap.old);
     }
 
