@@ -90,21 +90,19 @@ class SmallHeapsIT {
     @Test
     void noSequenceOfWritesExhaustsAHeap() throws IOException {
         startCluster();
-        for (int bytes : new int[] {MIB, 100_000, 10}) {
+        for (int bytes : new int[] {MIB, 100_000}) {
             Function<String, KeyChange> set = key -> KeyChange.set(key, value(bytes));
             List<List<String>> written = new CopyOnWriteArrayList<>();
-            assertThat(write(medium, newKeys("a", bytes), set, written)).contains("the member small has a capacity");
+            assertThat(write(medium, newKeys("a", bytes).iterator(), set, written))
+                    .contains("the member small has a capacity");
             awaitKeys(small, written);
-            // Each of these readers holds another snapshot.
             for (int round = 0; round < (bytes == MIB ? 4 : 1); round++) {
-                stallReader("application/x-ndjson");
-                stallReader("text/event-stream");
-                assertThat(write(small, written.iterator(), set, new CopyOnWriteArrayList<>()))
-                        .isEmpty();
+                replaceBehindReaders(written, set);
             }
             awaitKeys(large, written);
 
-            assertThat(write(large, newKeys("b", bytes), set, written)).contains("the member medium has a capacity");
+            assertThat(write(large, newKeys("b", bytes).iterator(), set, written))
+                    .contains("the member medium has a capacity");
             awaitProblem(small, "too small");
             awaitKeys(medium, written);
             if (bytes == MIB) {
@@ -112,15 +110,46 @@ class SmallHeapsIT {
                 awaitProblem(small, "too small");
             }
 
-            assertThat(write(large, written.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>()))
-                    .isEmpty();
-            awaitEmptyMaps(written.stream().mapToLong(List::size).sum());
+            deleteAll(large, written);
             await().until(() -> keys(medium).limitedBy().equals("small"));
         }
     }
 
+    /// Each daemon applies up to a million changes, so this test omits the large one, whose heap they cannot fill.
+    @Test
+    void smallKeysExhaustNoHeap() throws IOException {
+        List<Integer> ports = DaemonProcess.freePorts(3);
+        smallHttpPort = ports.get(2);
+        medium = start("medium", 256, ports.get(0), List.of(), "--ignore-capacity-of", "small");
+        small = start("small", 128, ports.get(1), ports.subList(0, 1), "--http", "127.0.0.1:" + smallHttpPort);
+        daemons.forEach(DaemonProcess::awaitReady);
+        Function<String, KeyChange> set = key -> KeyChange.set(key, value(10));
+        List<List<String>> written = new CopyOnWriteArrayList<>();
+
+        // Most keys get a second writer.
+        assertThat(write(medium, newKeys("a", 10).limit(80).iterator(), set, written)).isEmpty();
+        awaitKeys(small, written);
+        assertThat(write(small, newKeys("b", 10).iterator(), set, written)).contains("this node has a capacity");
+        replaceBehindReaders(written, set);
+        awaitKeys(medium, written);
+
+        assertThat(write(medium, newKeys("c", 10).iterator(), set, written)).contains("this node has a capacity");
+        awaitProblem(small, "too small");
+        awaitKeys(medium, written);
+        deleteAll(medium, written);
+    }
+
+    /// The readers of each call hold another snapshot.
+    private void replaceBehindReaders(List<List<String>> batches, Function<String, KeyChange> set) throws IOException {
+        stallReader("application/x-ndjson");
+        stallReader("text/event-stream");
+        assertThat(write(small, batches.iterator(), set, new CopyOnWriteArrayList<>())).isEmpty();
+    }
+
     /// A map with room keeps its newest tombstones. Their number depends on when the map has had room again.
-    private void awaitEmptyMaps(long deletedKeys) {
+    private void deleteAll(DaemonProcess writer, List<List<String>> batches) {
+        assertThat(write(writer, batches.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>())).isEmpty();
+        long deletedKeys = batches.stream().mapToLong(List::size).sum();
         long limit = MIB + Math.min(deletedKeys, TombstoneRetention.KEPT) * TOMBSTONE_BYTES;
         await().untilAsserted(() -> assertThat(daemons).map(SmallHeapsIT::keys).allSatisfy(each -> {
             assertThat(each.problem()).isEmpty();
@@ -169,12 +198,11 @@ class SmallHeapsIT {
     }
 
     /// Endless batches of keys for values of this size.
-    private static Iterator<List<String>> newKeys(String prefix, int bytes) {
+    private static Stream<List<String>> newKeys(String prefix, int bytes) {
         return Stream.iterate(0, batch -> batch + 1)
                 .map(batch -> IntStream.range(0, bytes == 10 ? 2_000 : 1)
                         .mapToObj(k -> prefix + batch + "/" + k)
-                        .toList())
-                .iterator();
+                        .toList());
     }
 
     /// Sends many batches at the same time, until the daemon refuses one. Returns its reason, or an empty string.
