@@ -1,5 +1,8 @@
 package dev.rumor.node;
 
+import java.util.stream.IntStream;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.Wait;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -74,6 +77,20 @@ class ClusterVersionTest {
             asked.complete(null);
         }
         assertThat(answer.join()).extracting(Versions::cluster).isEqualTo("0.2");
+    }
+
+    @Test
+    void aLoneNodeRaisesItsVersionWithTheFirstKeyThatRelease04CouldNotHold() throws IOException {
+        Rumor node = startOnDisk(Map.of("key-capacity", "32KiB"));
+        List<KeyChange> fitting = IntStream.range(100, 100 + (64 << 10) / 410)
+                .mapToObj(k -> KeyChange.set("k" + k, new byte[6]))
+                .toList();
+
+        node.write(fitting, Wait.local()).join();
+        assertThat(node.versions().cluster()).isEqualTo("0.2");
+
+        node.set("last", new byte[6]).join();
+        assertThat(node.versions().cluster()).isEqualTo("0.5");
     }
 
     @Test

@@ -8,13 +8,15 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.entry.Writes;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// How much a change enlarges a map. Negative values shrink it.
 ///
 /// @param keys see [Limits#maxKeys]
-/// @param bytes see [Limits#maxBytes]
+/// @param bytes see [Limits#maxBytes]; without the attributes of a deletion, which disappear with its tombstone
 /// @param memory see [KeyEntry#memory]
 /// @param derived see [KeyEntry#derivedMemory()]
 /// @param saving see [KeyEntry#saving()]
@@ -23,16 +25,20 @@ record Growth(long keys, long bytes, long memory, long derived, long saving) {
 
     static final Growth NONE = new Growth(0, 0, 0, 0, 0);
 
-    /// Does not count a further writer of the key, so that every member can replace a value.
+    /// Includes the memory for a further writer of the key.
     ///
+    /// @param writer null if it is not known yet
+    static Growth of(Change change, Attributes ofRecord, @Nullable KeyEntry entry, @Nullable Origin writer) {
+        return of(change, ofRecord, entry).plus(new Growth(0, 0, ofWriters(change, writer, entry), 0, 0));
+    }
+
     /// @param entry the replaced entry, or null
-    static Growth of(Change change, Attributes ofRecord, @Nullable KeyEntry entry) {
-        // The attributes of a delete disappear with its tombstone.
-        Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
+    private static Growth of(Change change, Attributes ofRecord, @Nullable KeyEntry entry) {
+        Attributes attributes = ofRecord.with(change.attributes());
         long saving = KeyEntry.saving(change.key(), change.value(), change.lifetime(), attributes);
         Growth added = new Growth(
                 change.value() == null ? 0 : 1,
-                KeyEntry.cost(change.key(), change.value(), attributes),
+                KeyEntry.cost(change.key(), change.value(), change.value() == null ? Attributes.NONE : attributes),
                 KeyEntry.memory(change.key(), change.value(), attributes) - saving,
                 KeyEntry.derivedMemory(change.key(), change.value()),
                 saving);
@@ -58,18 +64,21 @@ record Growth(long keys, long bytes, long memory, long derived, long saving) {
                 sum += growth.memory();
                 derived += growth.derived();
             }
-            sum += change.value() == null ? 0 : addedWriters(change, writer, entry) * KeyEntry.WRITER_BYTES;
+            // A plain deletion must not stop a log, so [WriteLimits] leaves room for its writer.
+            sum += change.value() == null ? 0 : ofWriters(change, writer, entry);
         }
         return sum
                 - limits.withDerived(derived).maxMemory()
                 + limits.withDerived(entries.derivedMemory()).maxMemory();
     }
 
-    private static long addedWriters(Change change, Origin writer, @Nullable KeyEntry entry) {
-        long others = change.seen().newest().stream()
-                .filter(each -> !each.id().origin().equals(writer))
-                .count();
-        return Math.max(0, others - (entry == null ? 0 : entry.otherWriters()));
+    private static long ofWriters(Change change, @Nullable Origin writer, @Nullable KeyEntry entry) {
+        long others = 0;
+        for (WriteVersion each : change.seen().newest()) {
+            others += each.id().origin().equals(writer) ? 0 : 1;
+        }
+        long added = Math.min(others, Writes.MAX_WRITERS - 1) - (entry == null ? 0 : entry.otherWriters());
+        return Math.max(0, added) * KeyEntry.WRITER_BYTES;
     }
 
     Growth plus(Growth other) {

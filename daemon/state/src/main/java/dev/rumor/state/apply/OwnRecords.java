@@ -50,6 +50,7 @@ public final class OwnRecords {
 
     public void opened(Origin own) {
         origin = own;
+        limits().setWriter(own);
         lastOfFormerOrigin = unapplied.isEmpty() ? 0 : unapplied.lastKey();
         followFormerRecords();
     }

@@ -1,5 +1,7 @@
 package dev.rumor.state.apply;
 
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Refuses local writes that exceed a limit of this node, or the [heaps of the other members][MemberHeaps].
 @NullMarked
@@ -38,7 +41,8 @@ public final class WriteLimits {
     private Growth reserved = Growth.NONE;
     private long unfinishedMemory;
     private long unfinishedValueMemory;
-    private long ownCapacity;
+    private long diskCapacity = Limits.UNLIMITED;
+    private @Nullable Origin writer;
     private boolean allowsOldRelease;
 
     private MemberHeaps others = MemberHeaps.NONE;
@@ -49,11 +53,14 @@ public final class WriteLimits {
     WriteLimits(StateMap map, Limits limits) {
         this.map = map;
         this.limits = limits;
-        this.ownCapacity = limits.capacity();
     }
 
-    public void setCapacities(long own, MemberHeaps heaps) {
-        ownCapacity = own;
+    void setWriter(Origin own) {
+        writer = own;
+    }
+
+    public void setCapacities(long disk, MemberHeaps heaps) {
+        diskCapacity = disk;
         others = heaps;
         lastOthers = Map.entry(0L, heaps);
     }
@@ -73,14 +80,50 @@ public final class WriteLimits {
         return growth.memory() + (allowsOldRelease ? growth.saving() : 0);
     }
 
-    /// The smallest capacity that limits writes, and the name of its member; an empty name for this node.
-    public Map.Entry<Long, String> smallest() {
-        return smallest(map.entries().derivedMemory());
+    /// The size of the grown map without [KeyEntry#saving()], which neither the disk nor an older release has.
+    private long fullSize(Growth total) {
+        return map.entries().memory() + map.entries().saving() + total.memory() + total.saving();
     }
 
-    private Map.Entry<Long, String> smallest(long derived) {
-        long own = ownCapacity + limits.withDerived(derived).capacity() - limits.capacity();
+    /// A lone node keeps its cluster version, and thus allows a downgrade, until an older release could not hold the
+    /// keys with the same settings.
+    public ClusterVersion neededVersion(StateRecord record) {
+        Unfinished own = unfinished.get(record.timestamp());
+        boolean grows = own != null && own.growth().memory() + own.growth().saving() > 0;
+        boolean fits = fullSize(reserved) <= limits.withDerived(derived(reserved)).maxMemory();
+        return allowsOldRelease || !grows || fits ? ClusterVersion.V0_2 : ClusterVersion.V0_5;
+    }
+
+    private long derived(Growth total) {
+        return map.entries().derivedMemory() + total.derived();
+    }
+
+    /// The smallest capacity that limits writes, and the name of its member; an empty name for this node.
+    public Map.Entry<Long, String> smallest() {
+        return smallest(Growth.NONE);
+    }
+
+    private Map.Entry<Long, String> smallest(Growth total) {
+        long derived = derived(total);
+        long own = ownCapacity(total) + limits.withDerived(derived).capacity() - limits.capacity();
         return lower(own, others(derived).capacity(memory()));
+    }
+
+    /// The capacity of the disk is converted to the memory at which such keys fill it.
+    private long ownCapacity(Growth total) {
+        long memory = memory() + memory(total);
+        double share = memory <= 0 || diskCapacity == Limits.UNLIMITED ? 1 : (double) memory / fullSize(total);
+        return Math.min(limits.capacity(), (long) (diskCapacity * share));
+    }
+
+    /// Like [#smallest()] for [Limits#maxMemory].
+    private Map.Entry<Long, String> tightest(Growth total) {
+        long derived = derived(total);
+        return lower(limits.withDerived(derived).maxMemory(), others(derived).maxMemory(memory()));
+    }
+
+    private static String describe(String member) {
+        return member.isEmpty() ? "this node" : "the member " + member;
     }
 
     private MemberHeaps others(long derived) {
@@ -94,22 +137,24 @@ public final class WriteLimits {
         return other.filter(each -> each.getKey() < own).orElse(Map.entry(own, ""));
     }
 
-    /// Returns an empty string if the changes are allowed. Changes that do not enlarge the map are always allowed,
-    /// and so are [SystemKeys] and the undo of a rollout.
+    /// Returns an empty string if the changes are allowed. Deletions of known keys without a message are always
+    /// allowed, and so are changes that enlarge nothing, [SystemKeys] and the undo of a rollout.
     String findProblem(Collection<Change> changes, Attributes ofRecord) {
         Entries entries = map.entries();
         Growth growth = Growth.NONE;
-        long ofUnknownKeys = 0;
+        Growth ofUnknownKeys = Growth.NONE;
+        boolean hasValues = false;
         for (Change change : changes) {
             KeyEntry entry = entries.get(change.key());
             Rank rank = change.attributes().rank();
             if (SystemKeys.contains(change.key()) || rank != null && rank.isUndo()) {
                 continue;
             }
+            hasValues |= change.value() != null;
             if (entry == null && change.value() == null) {
-                ofUnknownKeys += memory(Growth.of(change, ofRecord, null));
+                ofUnknownKeys = ofUnknownKeys.plus(Growth.of(change, ofRecord, null, writer));
             } else {
-                growth = growth.plus(Growth.of(change, ofRecord, entry));
+                growth = growth.plus(Growth.of(change, ofRecord, entry, writer));
             }
         }
         Growth total = growth.plus(reserved);
@@ -119,29 +164,37 @@ public final class WriteLimits {
         if (growth.bytes() > 0 && entries.cost() + total.bytes() > limits.maxBytes()) {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
-        return findProblemOfMemory(
-                memory(growth), ofUnknownKeys, memory() + memory(total), entries.derivedMemory() + total.derived());
+        String problem = growth.bytes() > 0 && memory(growth) > 0 ? findProblemOfCapacity(total) : "";
+        Growth all = growth.plus(ofUnknownKeys);
+        if (problem.isEmpty() && ofUnknownKeys.bytes() > 0 && all.bytes() > 0) {
+            problem = findProblemOfTombstones(memory(ofUnknownKeys), all.plus(reserved));
+        }
+        if (problem.isEmpty() && memory(all) > 0 && (hasValues || !ofRecord.message().isEmpty())) {
+            problem = findProblemOfMaxMemory(all.plus(reserved), hasValues ? SOLUTION : "omit the message");
+        }
+        return problem;
     }
 
     /// For [SystemKeys] that clients can add in any number.
     public String findProblemOfCapacity(List<Draft> drafts) {
         long growth = 0;
-        long derived = map.entries().derivedMemory() + reserved.derived();
+        long derived = 0;
         for (Draft draft : drafts) {
             KeyEntry entry = map.find(draft.key());
             growth += KeyEntry.memory(draft.key(), draft.value(), draft.attributes());
             growth -= entry == null ? 0 : entry.memory();
             derived += KeyEntry.derivedMemory(draft.key(), draft.value()) - (entry == null ? 0 : entry.derivedMemory());
         }
-        return findProblemOfMemory(growth, 0, memory() + memory(reserved) + growth, derived);
+        return growth > 0 ? findProblemOfCapacity(reserved.plus(new Growth(0, 0, growth, derived, 0))) : "";
     }
 
-    private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory, long derived) {
-        Map.Entry<Long, String> smallest = smallest(derived);
+    private String findProblemOfCapacity(Growth total) {
+        long memory = memory() + memory(total);
+        Map.Entry<Long, String> smallest = smallest(total);
         long capacity = smallest.getKey();
         String member = smallest.getValue();
-        if (growth > 0 && memory > capacity) {
-            String ownRemedy = ownCapacity < limits.capacity()
+        if (memory > capacity) {
+            String ownRemedy = ownCapacity(total) < limits.capacity()
                     ? "free space, because its disk is too full"
                     : "give this node a larger heap (-Xmx) or --key-capacity";
             return member.isEmpty()
@@ -151,18 +204,32 @@ public final class WriteLimits {
                             + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
                             + "(-Xmx) or --key-capacity, or start this node with --ignore-capacity-of " + member;
         }
-        return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0
-                ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys, derived)
-                : "";
+        return "";
+    }
+
+    /// Further writers, lifetimes and the messages of deletions can exceed the capacity, but must leave room for
+    /// another writer to delete all keys. The full size of a key includes that room.
+    private String findProblemOfMaxMemory(Growth total, String solution) {
+        long room = (map.entries().keys() + total.keys()) * KeyEntry.WRITER_BYTES;
+        long needed = Math.min(memory() + memory(total) + room, fullSize(total));
+        if (needed <= smallest(total).getKey()) {
+            return ""; // the usual write does not visit all members
+        }
+        Map.Entry<Long, String> tightest = tightest(total);
+        return needed <= tightest.getKey()
+                ? ""
+                : describe(tightest.getValue()) + " can hold " + tightest.getKey() + " bytes, and the keys would need "
+                        + needed + " with their messages, lifetimes and further writers; " + solution
+                        + ", or give it a larger heap (-Xmx) or --key-capacity";
     }
 
     /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition, but must
     /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
     /// still have [Limits#tombstoneReserve].
-    private String findProblemOfTombstones(long added, long memory, long derived) {
-        Map.Entry<Long, String> tightest =
-                lower(limits.withDerived(derived).maxMemory(), others(derived).maxMemory(memory()));
-        Map.Entry<Long, String> smallest = smallest(derived);
+    private String findProblemOfTombstones(long added, Growth total) {
+        long memory = memory() + memory(total);
+        Map.Entry<Long, String> tightest = tightest(total);
+        Map.Entry<Long, String> smallest = smallest(total);
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
         long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
@@ -173,7 +240,7 @@ public final class WriteLimits {
             return "";
         }
         String member = (limit == ofMaxMemory ? tightest : smallest).getValue();
-        return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the deletion "
+        return describe(member) + " has no memory to remember the deletion "
                 + "of a key that does not exist; its limit is " + limit + " bytes; try again in a few seconds, or "
                 + SOLUTION + "; below the cluster version 0.5, also start or remove the absent members";
     }
@@ -184,7 +251,7 @@ public final class WriteLimits {
         long memory = 0;
         long valueMemory = 0;
         for (Change change : record.changes()) {
-            growth = growth.plus(Growth.of(change, record.attributes(), map.find(change.key())));
+            growth = growth.plus(Growth.of(change, record.attributes(), map.find(change.key()), writer));
             memory += KeyEntry.memory(change.key(), change.value(), Attributes.NONE);
             valueMemory += KeyEntry.memory(change.value());
         }

@@ -177,7 +177,7 @@ public final class MemoryShortage {
         others = MemberCapacities.of(status, limits.ignoredMembers());
         long capacity = limits.capacity();
         // The disk limits only the writes of this node, so the other members do not learn its size.
-        writeLimits.setCapacities(Math.min(capacity, context.diskCapacity()), others.heaps());
+        writeLimits.setCapacities(context.diskCapacity(), others.heaps());
         writeLimits.setAllowsOldRelease(MemberCapacities.allowsOldRelease(status));
         warnOfExceededMembers(status);
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));

@@ -1,5 +1,6 @@
 package dev.rumor.state.cluster;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
@@ -93,8 +94,12 @@ class MemoryShortageTest {
 
         /// Returns the reason of a refusal, or an empty string.
         String write(Draft draft) {
+            return write(draft, "");
+        }
+
+        String write(Draft draft, String message) {
             assertThat(replica.acceptsWrites()).isTrue();
-            Preparation result = replica.prepare(List.of(draft), Attributes.NONE);
+            Preparation result = replica.prepare(List.of(draft), Attributes.NONE.withMessage(message));
             if (result instanceof Preparation.Ready(StateRecord record)) {
                 append(record);
                 run(0);
@@ -469,6 +474,93 @@ class MemoryShortageTest {
             assertThat(nodes).allMatch(each -> each.replica.isReady());
             run(15);
         }
+    }
+
+    private void startCurrentMembers(int count) {
+        IntStream.range(0, count).forEach(k -> new Node("n" + k, SMALL).software = "0.5.0");
+        run(6);
+    }
+
+    /// Returns the number of keys that the first member accepts.
+    private int fill(int bytes) {
+        int count = 0;
+        while (nodes.getFirst().write(Draft.put("k" + count, new byte[bytes])).isEmpty()) {
+            count++;
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 16})
+    void further_writers_leave_room_for_the_deletion_of_all_keys(int eighths) {
+        maxMemoryEighths = eighths;
+        startCurrentMembers(6);
+        int count = fill(1);
+
+        String refusal = "";
+        for (int k = count; k < 5 * count; k++) {
+            refusal = nodes.get(k / count).write(Draft.put("k" + k % count, new byte[1]));
+            assertThat(nodes).noneMatch(each -> each.replica.phase().isTooSmall());
+        }
+
+        assertThat(refusal).contains("this node can hold " + SMALL * eighths / 8, "further writer");
+        nodes.getFirst().put("k", count, 1);
+        nodes.getLast().delete("k", count);
+        assertThat(nodes).allMatch(each -> each.keys().isEmpty() && each.maxMemory <= SMALL * eighths / 8);
+    }
+
+    @Test
+    void a_full_map_accepts_a_value_of_the_same_size_with_another_writer_or_a_lifetime() {
+        startCurrentMembers(2);
+        nodes.getLast().put("k", fill(1), 1);
+
+        Draft expiring = Draft.put("k0", new byte[1]).with(Lifetime.until(9_000_000));
+        assertThat(nodes.getFirst().write(expiring)).isEmpty();
+    }
+
+    @Test
+    void only_the_message_of_a_deletion_is_refused() {
+        startCurrentMembers(2);
+        int count = fill(1);
+
+        String refusal = "";
+        for (int k = 0; k < count; k++) {
+            refusal = nodes.getLast().write(Draft.delete("k" + k), "m".repeat(150));
+            if (!refusal.isEmpty()) {
+                assertThat(k).isGreaterThan(count / 3);
+                assertThat(nodes.getLast().write(Draft.delete("k" + k))).isEmpty();
+            }
+        }
+
+        assertThat(refusal).contains("omit the message");
+        assertThat(nodes).allMatch(each -> each.keys().isEmpty() && each.maxMemory <= 2 * SMALL);
+    }
+
+    @Test
+    void the_messages_of_deletions_do_not_exhaust_the_heap_of_an_ignored_member() {
+        Node large = new Node("large", LARGE, "small");
+        Node small = new Node("small", SMALL);
+        large.put("k", 100, 1);
+
+        IntStream.range(0, 100).forEach(k -> large.write(Draft.delete("k" + k), "m".repeat(1_000)));
+        run(100);
+
+        assertThat(small.maxMemory).isLessThanOrEqualTo(2 * SMALL + Limits.tombstoneReserve(2 * SMALL));
+        assertThat(nodes).allMatch(each -> each.replica.isReady() && each.keys().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {SMALL / 2, LARGE})
+    void small_keys_count_with_their_full_size_against_the_disk(long heap) {
+        Node node = new Node("node", heap);
+        node.software = "0.5.0";
+        node.diskCapacity = SMALL;
+        run(6);
+
+        assertThat(fill(7)).isEqualTo(48);
+        assertThat(node.write(Draft.put("more", new byte[7]))).contains("its disk is too full");
+        assertThat(100 * node.replica.usage().memory() / node.replica.usage().capacity())
+                .isEqualTo(98);
     }
 
     private void makeThreeMembersTooSmall() {
