@@ -127,7 +127,8 @@ class SmallHeapsIT {
         List<List<String>> written = new CopyOnWriteArrayList<>();
 
         // Most keys get a second writer.
-        assertThat(write(medium, newKeys("a", 10).limit(80).iterator(), set, written)).isEmpty();
+        assertThat(write(medium, newKeys("a", 10).limit(80).iterator(), set, written))
+                .isEmpty();
         awaitKeys(small, written);
         assertThat(write(small, newKeys("b", 10).iterator(), set, written)).contains("this node has a capacity");
         replaceBehindReaders(written, set);
@@ -143,12 +144,14 @@ class SmallHeapsIT {
     private void replaceBehindReaders(List<List<String>> batches, Function<String, KeyChange> set) throws IOException {
         stallReader("application/x-ndjson");
         stallReader("text/event-stream");
-        assertThat(write(small, batches.iterator(), set, new CopyOnWriteArrayList<>())).isEmpty();
+        assertThat(write(small, batches.iterator(), set, new CopyOnWriteArrayList<>()))
+                .isEmpty();
     }
 
     /// A map with room keeps its newest tombstones. Their number depends on when the map has had room again.
     private void deleteAll(DaemonProcess writer, List<List<String>> batches) {
-        assertThat(write(writer, batches.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>())).isEmpty();
+        assertThat(write(writer, batches.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>()))
+                .isEmpty();
         long deletedKeys = batches.stream().mapToLong(List::size).sum();
         long limit = MIB + Math.min(deletedKeys, TombstoneRetention.KEPT) * TOMBSTONE_BYTES;
         await().untilAsserted(() -> assertThat(daemons).map(SmallHeapsIT::keys).allSatisfy(each -> {

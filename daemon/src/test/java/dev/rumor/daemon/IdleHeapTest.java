@@ -1,9 +1,9 @@
 package dev.rumor.daemon;
 
-import java.time.Duration;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class IdleHeapTest {

@@ -1,15 +1,14 @@
 package dev.rumor.node;
 
-import java.util.stream.IntStream;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.Wait;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Versions;
+import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.protocol.Effect;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

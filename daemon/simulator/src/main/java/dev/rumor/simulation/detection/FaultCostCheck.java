@@ -1,13 +1,13 @@
 package dev.rumor.simulation.detection;
 
-import java.util.function.Consumer;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.SimulatedHost;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
-import dev.rumor.simulation.SimulatedHost;
-import dev.rumor.protocol.message.Message;
+import java.util.function.Consumer;
 
 /// Limits the traffic of reports under any faults. Their number follows that of the faults, so the limit is the number
 /// of copies that the average member gets of each new report. An id counts as a tenth of a copy.
@@ -40,7 +40,8 @@ final class FaultCostCheck {
     void sent(SimulatedHost from, Message message) {
         if (message instanceof Message.Reports reports) {
             reports.reports().forEach(each -> known.add(each.id()));
-            copies += reports.reports().size() + COPIES_PER_ID * reports.recent().size();
+            copies +=
+                    reports.reports().size() + COPIES_PER_ID * reports.recent().size();
         } else if (message instanceof Message.ReportIds ids) {
             offering.set(from.number());
             copies += COPIES_PER_ID * ids.ids().size();
@@ -58,7 +59,11 @@ final class FaultCostCheck {
         double limit = haveAllOffered && doAllOffer ? MAX_COPIES_WITH_OFFERS : MAX_COPIES;
         if (each > limit) {
             violations.accept(String.format(
-                    Locale.ROOT, "a member gets %.1f copies of %d reports, but the limit is %.1f", each, reports, limit));
+                    Locale.ROOT,
+                    "a member gets %.1f copies of %d reports, but the limit is %.1f",
+                    each,
+                    reports,
+                    limit));
         }
         haveAllOffered = doAllOffer;
         offering.clear();

@@ -1,7 +1,7 @@
 package dev.rumor.state.apply;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -90,7 +90,8 @@ public final class WriteLimits {
     public ClusterVersion neededVersion(StateRecord record) {
         Unfinished own = unfinished.get(record.timestamp());
         boolean grows = own != null && own.growth().memory() + own.growth().saving() > 0;
-        boolean fits = fullSize(reserved) <= limits.withDerived(derived(reserved)).maxMemory();
+        boolean fits =
+                fullSize(reserved) <= limits.withDerived(derived(reserved)).maxMemory();
         return allowsOldRelease || !grows || fits ? ClusterVersion.V0_2 : ClusterVersion.V0_5;
     }
 
@@ -169,7 +170,9 @@ public final class WriteLimits {
         if (problem.isEmpty() && ofUnknownKeys.bytes() > 0 && all.bytes() > 0) {
             problem = findProblemOfTombstones(memory(ofUnknownKeys), all.plus(reserved));
         }
-        if (problem.isEmpty() && memory(all) > 0 && (hasValues || !ofRecord.message().isEmpty())) {
+        if (problem.isEmpty()
+                && memory(all) > 0
+                && (hasValues || !ofRecord.message().isEmpty())) {
             problem = findProblemOfMaxMemory(all.plus(reserved), hasValues ? SOLUTION : "omit the message");
         }
         return problem;
