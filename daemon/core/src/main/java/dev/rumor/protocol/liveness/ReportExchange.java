@@ -127,6 +127,7 @@ final class ReportExchange {
             }
         }
         noteHolder(peer, reports);
+        requests.arrived(reports);
         return isOutdated;
     }
 

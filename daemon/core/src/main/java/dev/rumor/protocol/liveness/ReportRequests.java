@@ -58,6 +58,26 @@ final class ReportRequests {
         send(peer, wanted);
     }
 
+    /// Call this after the graph has got the reports.
+    void arrived(List<Report> reports) {
+        for (int k = 0; k < reports.size() && !open.isEmpty(); k++) {
+            Report report = reports.get(k);
+            Integer origin = Report.originHashOf(report.id());
+            if (open.get(origin) instanceof Request request && !lacks(request.id)) {
+                request.waiting.removeIf(each -> !lacks(each.id));
+                if (request.waiting.isEmpty()) {
+                    open.remove(origin);
+                    releaseTable();
+                }
+            }
+        }
+    }
+
+    /// An empty map would keep the table of its largest size.
+    private void releaseTable() {
+        open = open.isEmpty() ? new LinkedHashMap<>() : open;
+    }
+
     void run() {
         Map<Peer, List<Long>> wanted = new LinkedHashMap<>();
         while (clock.now() >= alarm()) {
@@ -72,7 +92,7 @@ final class ReportRequests {
                 wanted.computeIfAbsent(next.peer, _ -> new ArrayList<>()).add(next.id);
                 open.put(oldest.getKey(), new Request(next.id, clock.now() + timing.step(), waiting));
             }
-            open = open.isEmpty() ? new LinkedHashMap<>() : open; // an empty map keeps its table
+            releaseTable();
         }
         wanted.forEach(this::send);
     }

@@ -81,7 +81,7 @@ public final class Membership implements Roster, Timed {
 
     /// The [#activeVersion] at which a member has become active, without those that were active when this node
     /// started.
-    private final Map<Origin, Integer> activeSince = new LinkedHashMap<>();
+    private Map<Origin, Integer> activeSince = new LinkedHashMap<>();
 
     /// The members that state [Details#TOO_SMALL].
     private final Set<Origin> tooSmall = new LinkedHashSet<>();
@@ -95,7 +95,7 @@ public final class Membership implements Roster, Timed {
     /// The names that have more than one active origin.
     private final Set<String> repeatedNames = new LinkedHashSet<>();
 
-    private final List<Entry> unsent = new ArrayList<>();
+    private List<Entry> unsent = new ArrayList<>();
     private long sendAt = Context.NEVER;
     private long hash;
 
@@ -130,7 +130,7 @@ public final class Membership implements Roster, Timed {
                     .filter(entry -> entry instanceof Member && removals.containsKey(entry.origin()))
                     .forEach(entry -> context.add(new Effect.DeleteEntry(entry)));
         }
-        activeSince.clear();
+        activeSince = new LinkedHashMap<>(); // a cleared map would keep a table for all members
         members.forEach(this::updateFaults);
     }
 
@@ -220,7 +220,7 @@ public final class Membership implements Roster, Timed {
         }
         sendAt = Context.NEVER;
         List<Entry> taken = List.copyOf(unsent);
-        unsent.clear();
+        unsent = new ArrayList<>();
         return taken;
     }
 
