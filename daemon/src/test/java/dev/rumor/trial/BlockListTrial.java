@@ -59,14 +59,15 @@ final class BlockListTrial implements Callable<Integer> {
                 heapMib == 0 ? List.of(rumor) : List.of("env", "RUMOR_JAVA_OPTS=-Xmx" + heapMib + "m", rumor);
         try (ScratchDirectory scratch = ScratchDirectory.of("block-list");
                 Processes all = new Processes(daemon, scratch.path())) {
-            Runtime.getRuntime().addShutdownHook(new Thread(all::close));
+            Runnable stopDaemons = all::close;
+            Runtime.getRuntime().addShutdownHook(new Thread(stopDaemons));
             AdminFiles files = AdminFiles.create(scratch.path());
             Path list = Files.write(scratch.path().resolve("list.properties"), lines());
             Processes.Daemon first = start(all, files, "n1", Map.of());
             long start = System.nanoTime();
             all.run(List.of(rumor), "import", "--node=" + first.address(), "--token-file=" + files.token(), "" + list);
             finish("import", start, first, files, rows);
-            all.close();
+            stopDaemons.run();
 
             start = System.nanoTime();
             first = start(all, files, "n1", Map.of());
