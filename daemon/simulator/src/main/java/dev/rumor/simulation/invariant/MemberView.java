@@ -57,9 +57,8 @@ final class MemberView {
     void put(Entry entry) {
         switch (entry) {
             case Member member -> {
-                if (!removed.contains(member.origin())) {
-                    set(member.origin(), Optional.of(member.isActive()));
-                }
+                Violation.unless(!removed.contains(member.origin()), "a node saves the removed %s", member.origin());
+                set(member.origin(), Optional.of(member.isActive()));
             }
             case Removal removal -> {
                 removed.add(removal.origin());

@@ -31,6 +31,12 @@ final class DetectorBugs {
                     "if (hasOutdatedRoundTrip(watch)) {",
                     "if (watch.isUp()) {"),
             new PlantedBug(
+                    "detector: a member of a tree floods its watches with reports",
+                    1,
+                    "protocol/liveness/ReportSender.java",
+                    "scheduleOffer(changes, batchNanos);",
+                    "scheduleOffer(changes, 0); watches.peers().forEach(peer -> send(peer, Graph.reportsOf(news)));"),
+            new PlantedBug(
                     "detector: a node sends too many heartbeats",
                     4,
                     "protocol/liveness/Timing.java",

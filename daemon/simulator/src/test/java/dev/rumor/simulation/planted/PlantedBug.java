@@ -150,7 +150,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    598,
+                    125,
                     "protocol/origins/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -162,7 +162,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    150,
+                    50,
                     "protocol/writing/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -192,7 +192,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "older = ranked.stream().filter(each -> !each.name().equals(settings.name())).toList();"),
             new PlantedBug(
                     "an old entry of a member replaces a newer one",
-                    2,
+                    1,
                     "protocol/cluster/Member.java",
                     "that.version > version ||",
                     "that.version < version ||"),

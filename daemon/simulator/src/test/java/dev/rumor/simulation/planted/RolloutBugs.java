@@ -18,7 +18,7 @@ final class RolloutBugs {
                     upgrades
                     install n1 0.4.0
                     install n2 0.4.0
-                    small n2 1000 2000 ignored
+                    small n2 380 760 ignored
                     retention 10000 50000 0s trim
                     [faults]
                     wait 15s
@@ -51,7 +51,7 @@ final class RolloutBugs {
                     "&& !hosts(HostPhase.HEALTHY).isEmpty()"),
             new PlantedBug(
                     "rollouts: a rollout tolerates one silent member too many",
-                    1,
+                    5,
                     "state/rollout/RolloutTally.java",
                     "> rollout.tolerated()",
                     "> rollout.tolerated() + 1"),
@@ -63,7 +63,7 @@ final class RolloutBugs {
                     "!= Verdict.FAILING"),
             new PlantedBug(
                     "rollouts: a member that is cut off counts as healthy",
-                    1,
+                    7,
                     "state/rollout/RolloutSoak.java",
                     ">= neededNow()",
                     ">= 0"),
@@ -201,7 +201,7 @@ final class RolloutBugs {
                     "definition.items()"),
             new PlantedBug(
                     "rollouts: a link that is replaced after a restart counts as lost contact",
-                    349,
+                    510,
                     "state/rollout/RolloutSoak.java",
                     "nanos >= linksSettleNanos &&",
                     "",

@@ -8,7 +8,7 @@ final class RouteBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "routes: a member of a mesh does not subscribe to the records of a member without a link",
-                    69,
+                    45,
                     "protocol/routing/Upstreams.java",
                     "upstreams.put(origin, link);",
                     "upstreams.remove(origin);"),
