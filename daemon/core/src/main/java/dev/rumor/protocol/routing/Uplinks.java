@@ -59,6 +59,8 @@ final class Uplinks {
     /// When [#first] was chosen, or lost.
     private long firstSince;
 
+    private long dialsUntil = Long.MIN_VALUE;
+
     /// Whether [#first] was chosen only because no better link existed.
     private boolean isMakeshift;
 
@@ -101,7 +103,11 @@ final class Uplinks {
                         ? candidates.best(first == null || second == null, isUrgent)
                         : candidates.none());
         choose(wanted, isStable);
-        boolean isOrphan = first == null && context.now() >= firstSince + LAST_RESORT_NANOS;
+        // The root of one side has had no time yet to dial a parent when the partition ends.
+        if (first == null && !missing.isEmpty() && !reachesOlderMember()) {
+            dialsUntil = context.now() + candidates.timeoutNanos();
+        }
+        boolean isOrphan = first == null && context.now() >= Math.max(dialsUntil, firstSince + LAST_RESORT_NANOS);
         detour = isOrphan || hasDetourChild ? towardsRoot() : null;
         for (Link link : new Link[] {first, second}) {
             if (link != null && !wanted.contains(link.name())) {
@@ -120,6 +126,8 @@ final class Uplinks {
         }
         Set<Origin> excluded = new LinkedHashSet<>(nowMissing);
         missing.stream().filter(each -> !excluded.contains(each)).forEach(each -> candidates.forgive(each.name()));
+        // When a partition begins, members of the own side are missing for a moment, and can be better parents.
+        isMakeshift |= first != null && context.now() < firstSince + LAST_RESORT_NANOS && !excluded.containsAll(missing);
         missing = nowMissing;
         usesZones = paths.rules().hasZones();
         if (ranked != membership.ranked()) {
