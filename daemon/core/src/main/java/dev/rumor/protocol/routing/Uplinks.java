@@ -127,7 +127,8 @@ final class Uplinks {
         Set<Origin> excluded = new LinkedHashSet<>(nowMissing);
         missing.stream().filter(each -> !excluded.contains(each)).forEach(each -> candidates.forgive(each.name()));
         // When a partition begins, members of the own side are missing for a moment, and can be better parents.
-        isMakeshift |= first != null && context.now() < firstSince + LAST_RESORT_NANOS && !excluded.containsAll(missing);
+        isMakeshift |=
+                first != null && context.now() < firstSince + LAST_RESORT_NANOS && !excluded.containsAll(missing);
         missing = nowMissing;
         usesZones = paths.rules().hasZones();
         if (ranked != membership.ranked()) {
