@@ -60,8 +60,8 @@ final class Graph {
         this.clock = clock;
         this.vertices = new Vertices(Hash.combine(Hash.of(origin), clock.now()));
         this.self = vertex(origin);
-        self.isReachable = true;
-        self.parent = self;
+        self.setReachable(true, 0);
+        self.setParent(self);
     }
 
     private Vertex vertex(Origin origin) {
@@ -92,13 +92,11 @@ final class Graph {
 
     void put(Report report) {
         Vertex vertex = vertex(report.origin());
-        vertex.isFresh = vertex.report == null || vertex.report.version() != report.version();
         isUrgent = isUrgent
                 || vertex == self
                 || report.hears(self.origin) && !vertex.confirms(self)
                 || addsFailure(report, vertex.current());
-        vertex.holders = 0;
-        vertex.changedAt = clock.now();
+        vertex.noteArrival(report, clock.now());
         replace(vertex, report, false);
         pending.add(vertex);
     }
@@ -120,9 +118,7 @@ final class Graph {
     private void replace(Vertex vertex, @Nullable Report report, boolean isOverruled) {
         Report before = vertex.current();
         hashSum -= vertex.hash();
-        vertex.report = report;
-        vertex.isExpired = false;
-        vertex.isOverruled = isOverruled;
+        vertex.setReport(report, isOverruled);
         hashSum += vertex.hash();
         if (vertex != self) {
             affected.add(vertex);
@@ -191,9 +187,8 @@ final class Graph {
             return;
         }
         hashSum -= vertex.hash();
-        vertex.isReachable = isReachable;
+        vertex.setReachable(isReachable, clock.now());
         hashSum += vertex.hash();
-        vertex.changedAt = clock.now();
         reachable += isReachable ? 1 : -1;
         if (isReachable) {
             changes.reached.add(vertex.origin);
@@ -201,7 +196,6 @@ final class Graph {
             detached.remove(vertex);
         } else {
             changes.lost.add(vertex.origin);
-            vertex.holders = 0; // their copies expire
             detached.add(vertex);
         }
     }
@@ -211,14 +205,14 @@ final class Graph {
         List<Vertex> branches = new ArrayList<>();
         for (Vertex vertex : affected) {
             if (vertex != self && vertex.parent != null && !hasEdge(vertex.parent, vertex)) {
-                vertex.parent = null;
+                vertex.setParent(null);
                 branches.add(vertex);
             }
         }
         for (int k = 0; k < branches.size(); k++) {
             for (Vertex child : heardBy(branches.get(k))) {
                 if (child.parent == branches.get(k)) {
-                    child.parent = null;
+                    child.setParent(null);
                     branches.add(child);
                 }
             }
@@ -246,7 +240,7 @@ final class Graph {
         List<Vertex> attached = new ArrayList<>();
         for (Vertex vertex : affected) {
             if (vertex.parent == null && findParent(vertex) instanceof Vertex parent) {
-                vertex.parent = parent;
+                vertex.setParent(parent);
                 attached.add(vertex);
             }
         }
@@ -255,7 +249,7 @@ final class Graph {
             for (Contact contact : from.contacts()) {
                 Vertex to = heard(contact);
                 if (to != null && to.parent == null && to.confirms(from)) {
-                    to.parent = from;
+                    to.setParent(from);
                     attached.add(to);
                 }
             }
@@ -328,7 +322,7 @@ final class Graph {
             if (isOld && !roster.isMember(vertex.origin)) {
                 vertices.remove(vertex);
             } else if (isOld) {
-                vertex.isExpired = !vertex.isOverruled;
+                vertex.expire();
             }
             return isOld;
         });

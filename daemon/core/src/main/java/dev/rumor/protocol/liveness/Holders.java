@@ -34,8 +34,7 @@ final class Holders {
         long bit = some.isEmpty() ? 0 : bitOf(peer);
         List<Vertex> taken = new ArrayList<>();
         for (Vertex vertex : some) {
-            if ((vertex.holders & bit) == 0) {
-                vertex.holders |= bit;
+            if (vertex.addHolder(bit)) {
                 taken.add(vertex);
             }
         }
@@ -53,7 +52,7 @@ final class Holders {
         }
         if (nextBit == 0 && clock.now() >= nextReset) {
             nextReset = clock.now() + timing.timeout();
-            vertices.matching(_ -> true).forEach(each -> each.holders = 0);
+            vertices.matching(_ -> true).forEach(Vertex::clearHolders);
             bits.clear();
             nextBit = 1;
         }

@@ -136,7 +136,7 @@ final class ReportExchange {
         for (Report report : reports) {
             Vertex vertex = graph.vertices().get(report.origin());
             if (vertex != null && vertex.report != null && vertex.report.version() == report.version()) {
-                vertex.isFresh &= peer.isTreeEdge() || vertex.holders != 0;
+                vertex.noteSender(peer);
                 held.add(vertex);
             }
         }

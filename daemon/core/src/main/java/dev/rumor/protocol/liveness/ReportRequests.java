@@ -41,21 +41,24 @@ final class ReportRequests {
             Integer origin = Report.originHashOf(id);
             Request request = open.get(origin);
             if (request != null && lacks(request.id)) {
-                request.waiting.removeIf(each -> each.peer == peer);
-                request.waiting.add(new Offer(peer, id));
+                replaceOffer(request.waiting, peer, id);
                 continue;
             }
             wanted.add(id);
             if (open.size() < MAX_OPEN) {
                 List<Offer> waiting = request == null ? new ArrayList<>() : request.waiting;
                 if (peer.isFull()) {
-                    waiting.removeIf(each -> each.peer == peer);
-                    waiting.add(new Offer(peer, id));
+                    replaceOffer(waiting, peer, id);
                 }
                 open.putLast(origin, new Request(id, clock.now() + timing.step(), waiting));
             }
         }
         send(peer, wanted);
+    }
+
+    private static void replaceOffer(List<Offer> waiting, Peer peer, long id) {
+        waiting.removeIf(each -> each.peer == peer);
+        waiting.add(new Offer(peer, id));
     }
 
     /// Call this after the graph has got the reports.

@@ -88,7 +88,7 @@ final class ReportSender {
         } else {
             push(watches.peers(), news);
         }
-        news.forEach(each -> each.isFresh = false);
+        news.forEach(Vertex::noteForwarded);
     }
 
     /// Many reports are only offered if they would probably be wasted: a silent link can lead across a partition, and

@@ -32,7 +32,7 @@ final class Vertex {
     long changedAt;
 
     /// See [Holders].
-    long holders;
+    private long holders;
 
     /// Whether the report is new, and has come from this node or along the tree. Otherwise, the peers in the tree may
     /// have it already.
@@ -40,6 +40,55 @@ final class Vertex {
 
     Vertex(Origin origin) {
         this.origin = origin;
+    }
+
+    /// Call this before [#setReport], if the report comes from its member or from a peer.
+    void noteArrival(Report next, long now) {
+        isFresh = report == null || report.version() != next.version();
+        holders = 0;
+        changedAt = now;
+    }
+
+    void setReport(@Nullable Report report, boolean isOverruled) {
+        this.report = report;
+        this.isOverruled = isOverruled;
+        isExpired = false;
+    }
+
+    void expire() {
+        isExpired = !isOverruled;
+    }
+
+    void setParent(@Nullable Vertex parent) {
+        this.parent = parent;
+    }
+
+    void setReachable(boolean isReachable, long now) {
+        this.isReachable = isReachable;
+        changedAt = now;
+        if (!isReachable) {
+            clearHolders(); // their copies expire
+        }
+    }
+
+    /// Only the first sender of a report decides whether it has come along the tree.
+    void noteSender(Peer peer) {
+        isFresh &= peer.isTreeEdge() || holders != 0;
+    }
+
+    void noteForwarded() {
+        isFresh = false;
+    }
+
+    /// Returns false if the peer with this bit is a holder already.
+    boolean addHolder(long bit) {
+        boolean isNew = (holders & bit) == 0;
+        holders |= bit;
+        return isNew;
+    }
+
+    void clearHolders() {
+        holders = 0;
     }
 
     /// The share of this vertex in [Graph#hash].

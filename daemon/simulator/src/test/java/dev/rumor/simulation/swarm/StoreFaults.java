@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class StoreFaults {
 
     /// About the memory of an entry of the workloads.
-    private static final int ENTRY_BYTES = 450;
+    private static final int ENTRY_BYTES = 190;
 
     private final Simulation simulation;
     private final Player player;
