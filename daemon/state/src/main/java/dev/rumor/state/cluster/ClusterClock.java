@@ -58,6 +58,9 @@ public final class ClusterClock {
         /// Whether an answer has confirmed the sample.
         private boolean isMeasured;
 
+        /// Whether the last answer had a time from before its request. No delay can cause that.
+        private boolean isBehind;
+
         /// The wall clock of the member minus the monotonic clock of this node.
         private long base;
 
@@ -100,6 +103,9 @@ public final class ClusterClock {
 
     private boolean isConfirmed;
 
+    /// Whether a negative correction has other evidence than requests, which may only have been late.
+    private boolean isAhead;
+
     /// See [#alarm].
     private long waitUntil = Long.MAX_VALUE;
 
@@ -138,8 +144,10 @@ public final class ClusterClock {
     }
 
     /// The time for the timestamp of a write. An unconfirmed correction would falsify a clock that was repaired.
+    /// One that only late messages have caused would let an earlier write of another member win.
     public long writeMillis() {
-        return Math.max(isConfirmed ? millis() : context.wallMillis(), floor.at(monotonic()));
+        long corrected = isConfirmed ? millis() : context.wallMillis();
+        return Math.max(correction >= 0 || isAhead ? corrected : context.wallMillis(), floor.at(monotonic()));
     }
 
     public void mapChanged() {
@@ -200,6 +208,8 @@ public final class ClusterClock {
             correction = next;
             hasChanged = true;
         }
+        isAhead = correction < 0
+                && (isAhead || step > TOLERANCE_MILLIS || peers.values().stream().anyMatch(peer -> peer.isBehind));
     }
 
     /// @param steady the correction with which the time continues without a jump
@@ -304,7 +314,10 @@ public final class ClusterClock {
         }
         long base = time.wallMillis() - monotonic();
         long roundTrip = monotonic() - time.number();
-        peer.answered = time.isAnswer() && roundTrip >= 0 ? Math.max(peer.answered, time.number()) : peer.answered;
+        if (time.isAnswer() && roundTrip >= 0) {
+            peer.answered = Math.max(peer.answered, time.number());
+            peer.isBehind = time.wallMillis() < context.wallMillis() - roundTrip - TOLERANCE_MILLIS / 2;
+        }
         if (!time.isAnswer()) {
             // The first request arrives before any record, so a new member never applies one with its own clock.
             peer.base = peer.hasSample ? peer.base : base;
