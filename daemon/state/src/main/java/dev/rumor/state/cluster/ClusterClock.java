@@ -209,7 +209,9 @@ public final class ClusterClock {
             hasChanged = true;
         }
         isAhead = correction < 0
-                && (isAhead || step > TOLERANCE_MILLIS || peers.values().stream().anyMatch(peer -> peer.isBehind));
+                && (isAhead
+                        || step > TOLERANCE_MILLIS
+                        || peers.values().stream().anyMatch(peer -> peer.isBehind));
     }
 
     /// @param steady the correction with which the time continues without a jump

@@ -77,7 +77,7 @@ record AbsenceRules(StateMap map, ProgressTable progress, LifetimeRules lifetime
     /// The higher origin wins, as against a tombstone. In a divided log, two origins can name the same write.
     private boolean winsTie(Origin writer, Deletion deletion) {
         return !deletion.mayBeWrittenBy(writer)
-                && progress.numbers().keySet().stream()
+                && map.possibleWriters()
                         .filter(deletion::mayBeWrittenBy)
                         .anyMatch(other -> writer.compareTo(other) > 0
                                 && !(other.name().equals(writer.name())

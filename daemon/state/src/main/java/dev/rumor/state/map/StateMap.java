@@ -53,6 +53,9 @@ public final class StateMap implements CopyTarget {
     /// What remains of the removed tombstones.
     private Deletions deletions = Deletions.NONE;
 
+    /// The origins of the map whose deletions were merged last. A copy brings their progress only at its end.
+    private Set<Origin> copiedOrigins = Set.of();
+
     private boolean keepsDeletions = true;
     private EntryIndex index = new EntryIndex();
     private final ProgressTable progress = new ProgressTable(new TreeMap<>(), ForgottenOrigins.NONE);
@@ -651,6 +654,7 @@ public final class StateMap implements CopyTarget {
     public List<StateEvent> mergeDeletions(
             Map<Integer, Bucket> buckets, Collection<String> doubted, MapProgress other) {
         setDeletions(deletions.union(Deletions.NONE.replacing(buckets)));
+        copiedOrigins = other.origins().keySet();
         Update update = new Update();
         for (String key : doubted) {
             KeyEntry own = update.changed.get(key);
@@ -663,6 +667,11 @@ public final class StateMap implements CopyTarget {
             }
         }
         return update.publish();
+    }
+
+    /// The origins that can have written a deletion of this map.
+    Stream<Origin> possibleWriters() {
+        return Stream.concat(progress.numbers().keySet().stream(), copiedOrigins.stream());
     }
 
     /// Deletes the values that two other maps have applied and lack, see [MapAgreement].

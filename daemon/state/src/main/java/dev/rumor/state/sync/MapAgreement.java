@@ -185,9 +185,7 @@ final class MapAgreement {
             if (isNeeded && (trusted.isEmpty() || trusted.contains(entry.writer()))) {
                 awaited.merge(entry.writer(), entry.id().number(), Math::max);
             }
-        } else if (isAbsent
-                && entry.isTombstone()
-                && entry.timestamp() <= other.progress().removedTimestamp()) {
+        } else if (entry.isTombstone() && hasRemoved(other, entry)) {
             accept(own, entry);
         } else if (isAbsent && hasEndedIn(other, entry)) {
             accept(own, entry.toTombstone());
@@ -198,6 +196,16 @@ final class MapAgreement {
                 disputedKey = entry.key();
             }
         }
+    }
+
+    /// After the removal of a tombstone, a copy can bring an older one of the same key.
+    private static boolean hasRemoved(ReportedMap map, KeyEntry tombstone) {
+        KeyEntry known = map.entries().get(tombstone.key());
+        return known == null
+                ? tombstone.timestamp() <= map.progress().removedTimestamp()
+                : known.isTombstone()
+                        && isNewer(tombstone, known)
+                        && map.deletions().covers(tombstone);
     }
 
     /// Like [#isSameWrite], for a map that has removed the tombstone.

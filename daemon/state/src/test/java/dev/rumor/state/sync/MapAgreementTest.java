@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -14,6 +15,7 @@ import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StateMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class MapAgreementTest {
@@ -74,6 +76,24 @@ class MapAgreementTest {
     void differentTombstonesAreNoDispute() {
         assertThat(disputedKeyAfterFork(null)).isNull();
         assertThat(disputedKeyAfterFork(new byte[1])).isEqualTo("key");
+    }
+
+    /// The second member has removed the tombstone, and has got an older one from a copy.
+    @Test
+    void aKnownDeletionConfirmsATombstoneBesideAnOlderOne() {
+        StateMap own = new StateMap();
+        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 2), null, Lifetime.PERMANENT, own);
+        ReportedMap second = reportOfWrite("second", new StateRecordId(WRITER, 1), null, Lifetime.PERMANENT, own);
+        Supplier<MapAgreement> agreement =
+                () -> new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains);
+        KeyEntry tombstone = first.entries().get("key");
+        assertThat(agreement.get().isComplete()).isFalse();
+
+        second.mergeDeletions(
+                Deletions.NONE.withTombstones(List.of(tombstone)).buckets(), List.of(), second.progress());
+
+        assertThat(agreement.get().isComplete()).isTrue();
+        assertThat(agreement.get().accepted()).containsExactly(tombstone);
     }
 
     /// The second member has moved the record to a branch. The first one had trimmed it before.
