@@ -54,7 +54,7 @@ public final class StateMap implements CopyTarget {
     private Deletions deletions = Deletions.NONE;
 
     /// The origins of the map whose deletions were merged last. A copy brings their progress only at its end.
-    private Set<Origin> copiedOrigins = Set.of();
+    private Set<Origin> copiedOrigins = new TreeSet<>();
 
     private boolean keepsDeletions = true;
     private EntryIndex index = new EntryIndex();
