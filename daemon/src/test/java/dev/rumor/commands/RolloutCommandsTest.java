@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -189,8 +190,14 @@ class RolloutCommandsTest {
         String command = "cd '" + home + "'; [ -e down ] && { echo $(ls files) >>failures; exit 1; };"
                 + " [ ! -e files/new ] || : >down; : >started";
         run(0, "set crash/old 1");
-        Future<String> watch = background.submit(
-                () -> run(1, "watch crash/ --retry --write " + home.resolve("files"), "--exec", command));
+        CountDownLatch ended = new CountDownLatch(1);
+        Future<String> watch = background.submit(() -> {
+            try {
+                return run(1, "watch crash/ --retry --write " + home.resolve("files"), "--exec", command);
+            } finally {
+                ended.countDown();
+            }
+        });
         await().until(() -> Files.exists(home.resolve("started")));
         Path batch = Files.writeString(home.resolve("batch"), """
                 {"key":"crash/old","deleted":true}
@@ -212,6 +219,7 @@ class RolloutCommandsTest {
         Files.delete(home.resolve("down"));
         await("a successful retry").until(() -> Files.exists(home.resolve("started")));
         watch.cancel(true);
+        ended.await(); // the watcher must not write while the directory is deleted
     }
 
     private String result() {
