@@ -33,10 +33,13 @@ public record Writes(long upTo, List<WriteVersion> newest) {
 
     /// Whether the node is known to have received this write.
     public boolean covers(WriteVersion write) {
-        return write.timestamp() <= upTo
-                || newest.stream()
-                        .anyMatch(each -> each.id().origin().equals(write.id().origin())
-                                && each.id().number() >= write.id().number());
+        for (WriteVersion each : newest) {
+            if (each.id().origin().equals(write.id().origin())
+                    && each.id().number() >= write.id().number()) {
+                return true;
+            }
+        }
+        return write.timestamp() <= upTo;
     }
 
     /// Whether the node has certainly not received this write.
@@ -88,6 +91,11 @@ public record Writes(long upTo, List<WriteVersion> newest) {
     }
 
     private static boolean containsOrigin(List<WriteVersion> writes, Origin origin) {
-        return writes.stream().anyMatch(each -> each.id().origin().equals(origin));
+        for (WriteVersion each : writes) {
+            if (each.id().origin().equals(origin)) {
+                return true;
+            }
+        }
+        return false;
     }
 }
