@@ -67,6 +67,9 @@ public final class FleetTrial implements Callable<Integer> {
     @Option(names = "--kills", paramLabel = "N", description = "Power losses for a median (${DEFAULT-VALUE}).")
     private int kills = 5;
 
+    @Option(names = "--all-cores", description = "Run mass-start and mass-join on all cores instead of one.")
+    private boolean usesAllCores;
+
     @Option(names = "--checkout", paramLabel = "DIR", description = "Measure the build in this checkout of Rumor.")
     private Path checkout = Checkout.ROOT;
 
@@ -120,7 +123,7 @@ public final class FleetTrial implements Callable<Integer> {
         long start = System.nanoTime();
         out.println(MachineDescription.of(Sandbox.FILES));
         Table table = new Table(!ignoresSpeed);
-        new Schedule(programs, members, new Row.Effort(seconds, kills), logs, out)
+        new Schedule(programs, members, new Row.Effort(seconds, kills, usesAllCores), logs, out)
                 .run(rows.stream().sorted().toList(), table);
         out.println();
         table.lines().forEach(out::println);

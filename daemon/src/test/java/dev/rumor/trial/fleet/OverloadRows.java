@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
 
-/// Many members start at the same time, while all hosts share one core.
+/// Many members start at the same time. By default, all hosts share one core.
 @NullMarked
 final class OverloadRows {
 
@@ -28,7 +28,7 @@ final class OverloadRows {
 
     static Outcome massStart(Cluster cluster, Effort effort) throws IOException, InterruptedException {
         cluster.kill();
-        return startOnOneCore(cluster, cluster.hosts());
+        return start(cluster, cluster.hosts(), effort);
     }
 
     static Outcome massJoin(Cluster cluster, Effort effort) throws IOException, InterruptedException {
@@ -41,16 +41,17 @@ final class OverloadRows {
             }
         }
         long start = System.nanoTime();
-        return startOnOneCore(cluster, cluster.except(old)).unless(cluster.lossesSince(start, old));
+        return start(cluster, cluster.except(old), effort).unless(cluster.lossesSince(start, old));
     }
 
-    private static Outcome startOnOneCore(Cluster cluster, List<Host> hosts) throws IOException, InterruptedException {
+    private static Outcome start(Cluster cluster, List<Host> hosts, Effort effort) throws IOException, InterruptedException {
         String cores = Commands.allowedCores();
         try {
-            cluster.useCores(cores.split("[-,]")[0]);
+            cluster.useCores(effort.usesAllCores() ? cores : cores.split("[-,]")[0]);
             long first = System.nanoTime();
             long last = startTogether(hosts);
             return settle(cluster, last)
+                    .labelled(effort.usesAllCores() ? "on all cores" : "on one core")
                     .and(Outcome.correct("the starts took " + Timing.text(Timing.seconds(last - first))))
                     .unless(protocolErrors(cluster));
         } finally {

@@ -69,7 +69,7 @@ enum Row {
 
     MASS_JOIN(
             QUARTER,
-            "as many members join at once, on one core",
+            "as many members join at once",
             OverloadRows::massJoin,
             Target.of("stable after 60 s, no loss", 60.0)),
 
@@ -101,7 +101,7 @@ enum Row {
             NORMAL_LATENCY),
     MASS_START(
             FLEET,
-            "all are killed and started, on one core",
+            "all are killed and started",
             OverloadRows::massStart,
             Target.relative(
                     "stable after 60 s, and twice the time without a secret",
@@ -118,7 +118,7 @@ enum Row {
 
     /// @param seconds the duration of a lasting fault
     /// @param kills the number of power losses for a median
-    record Effort(int seconds, int kills) {}
+    record Effort(int seconds, int kills, boolean usesAllCores) {}
 
     private static final Set<Row> WITH_CONSUL = EnumSet.of(POWER_LOSS, BROKEN_LINK, GATEWAY, HUB);
     private static final Set<Row> ONLY_SECURED = EnumSet.of(MISSED_REVOCATION, NEW_MEMBER, REVOCATION);
