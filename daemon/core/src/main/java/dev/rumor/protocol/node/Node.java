@@ -440,8 +440,8 @@ public final class Node implements Links.Listener, Routing.Listener {
                 if (isRequested) {
                     antiEntropy.arrivedLate();
                 }
+                sender.added(log, before, link, delivery.isForwarded(), other -> fetcher.wouldReturn(run, other));
                 fetcher.progressed(run.origin(), false);
-                sender.added(log, before, link, delivery.isForwarded(), other -> zones.wouldReturn(run, other));
             }
             case REPAIRED -> fetcher.progressed(run.origin(), true);
             case EARLY, DISCARDED -> fetcher.notStored(link, run);

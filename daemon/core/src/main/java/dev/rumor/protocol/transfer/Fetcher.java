@@ -325,6 +325,13 @@ public final class Fetcher implements Timed {
                 && (hasRequested(link, new Key(origin, false)) || hasRequested(link, new Key(origin, true)));
     }
 
+    /// Whether the peer probably has this run, which has arrived on another link. Call this before [#progressed].
+    public boolean wouldReturn(Run run, Link link) {
+        Request request = requests.get(new Key(run.origin(), false));
+        long offered = request == null ? 0 : request.offers.getOrDefault(link, 0L);
+        return zones.wouldReturn(run, link, offered >= run.end().number());
+    }
+
     /// Whether the peer has the records of the first damaged range of this log. Its log contains a position that
     /// follows them, so they are not those of another continuation.
     public boolean canRepair(Link link, OriginLog log) {

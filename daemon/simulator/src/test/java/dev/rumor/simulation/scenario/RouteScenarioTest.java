@@ -105,6 +105,25 @@ class RouteScenarioTest {
         assertThat(confirmation(cluster, running.getLast(), Quorum.MAJORITY)).isLessThan(HOP.multipliedBy(14));
     }
 
+    /// While the root is cut off, the other member of its zone takes a parent in another zone.
+    @Test
+    void anOldRecordReturnsToItsZoneIfAMemberThereLacksIt() {
+        TestCluster cluster = settled(options(3)
+                .withZones(Zones.of(2, Delay.constant(HOP)))
+                .withSettings(settings -> settings.withTree(new Settings.Tree(2, 4))));
+        cluster.simulation.partition((from, to) -> from != 0 && to != 0, "the root is cut off");
+        cluster.run(10);
+        cluster.host(0).broadcast(1, 100);
+        cluster.run(5);
+        cluster.simulation.partition((from, to) -> from == 1 || to == 1, "the root reaches only the other zone");
+        for (int step = 0; step < 1_000 && records(cluster.host(1)).isEmpty(); step++) {
+            cluster.simulation.run(HOP);
+        }
+        cluster.simulation.run(HOP.multipliedBy(5));
+
+        assertThat(records(cluster.host(2))).hasSize(1);
+    }
+
     /// The comparisons of a member whose clock is ahead include the records that are still being collected.
     @Test
     void aMemberDoesNotRequestRecordsWithinTheDeliveryBudget() {
