@@ -187,7 +187,7 @@ final class ReportSender {
             offer(peer, recent);
         } else {
             recent.removeIf(each -> known.contains(each.hash()));
-            send(peer, Graph.reportsOf(recent));
+            send(peer, Graph.reportsOf(holders.takeNew(peer, recent)));
         }
     }
 
