@@ -44,7 +44,8 @@ final class OverloadRows {
         return start(cluster, cluster.except(old), effort).unless(cluster.lossesSince(start, old));
     }
 
-    private static Outcome start(Cluster cluster, List<Host> hosts, Effort effort) throws IOException, InterruptedException {
+    private static Outcome start(Cluster cluster, List<Host> hosts, Effort effort)
+            throws IOException, InterruptedException {
         String cores = Commands.allowedCores();
         try {
             cluster.useCores(effort.usesAllCores() ? cores : cores.split("[-,]")[0]);

@@ -58,7 +58,7 @@ public final class ZoneTransfers {
     /// The links of a tree change while a zone catches up, and would carry the old records back to their own zone.
     /// A wrong clock makes each record seem old, so the rule applies only shortly after a change of the link.
     ///
-    /// The zone lacks a record whose origin was cut off from it. A peer that has the record offers it after the change.
+    /// The zone lacks a record whose origin was cut off from it. A peer that has it offers it after the change.
     public boolean wouldReturn(Run run, Link link, boolean isOffered) {
         long ageMillis = context.wallMillis() - (run.clock() >>> Run.CLOCK_COUNTER_BITS);
         return routes.isForwarding()
