@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /// Reports that no correct member would send, and a host that serves its links in turn. The simulator tests the rest.
 class FailureDetectorTest {
 
+    private record Asker(Origin origin, long receivedAt, boolean isFull) implements Peer {}
+
     private static Report report(Origin origin, long version, Contact... contacts) {
         return new Report(origin, version, Report.Phase.RUNNING, List.of(contacts), GENUINE);
     }
@@ -127,7 +129,9 @@ class FailureDetectorTest {
     }
 
     @Test
-    void repeatedInquiriesGetEachReportOnce() {
+    void repeatedInquiriesGetEachReportOnceAndItsSenderGetsNone() {
+        Peer asker = new Asker(new Origin("asker", 1), 0, false);
+        Message.Reports inquiry = new Message.Reports(List.of(), false, List.of(), List.of(), List.of(1L));
         ScriptedCluster cluster = securedCluster();
         Report report = report(WITNESS, 2, hears(NEIGHBOUR), hears(DISTANT));
         cluster.receive(report);
@@ -135,17 +139,17 @@ class FailureDetectorTest {
         cluster.sentReports.clear();
 
         for (int k = 0; k < 3; k++) {
-            cluster.detector.received(
-                    cluster, new Message.Reports(List.of(), false, List.of(), List.of(), List.of(1L)));
+            cluster.detector.received(cluster, inquiry);
+            cluster.detector.received(asker, inquiry);
             cluster.run(ofMillis(500));
         }
 
         assertThat(cluster.sentReports).containsExactly(report);
+        assertThat(cluster.sentTo.get(asker)).flatMap(Message.Reports::reports).containsExactly(report);
     }
 
     @Test
     void aPeerWithoutAWatchGetsTheReportsThatArriveAfterItsInquiry() {
-        record Asker(Origin origin, long receivedAt, boolean isFull) implements Peer {}
         Peer asker = new Asker(new Origin("asker", 1), 0, false);
         ScriptedCluster cluster = securedCluster();
         cluster.detector.received(
