@@ -12,7 +12,7 @@
   <parent>
     <groupId>dev.rumor</groupId>
     <artifactId>rumor</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
 
   <artifactId>rumor-compatibility</artifactId>
