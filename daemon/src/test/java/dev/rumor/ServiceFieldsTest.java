@@ -7,14 +7,15 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.client.protocol.ServiceMapper;
-import dev.rumor.client.text.ServiceJson;
 import dev.rumor.consul.definitions.DefinitionJson;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.wire.entries.ExternalEntry;
@@ -104,14 +105,14 @@ class ServiceFieldsTest {
     @Test
     void aRequestKeepsEachField() {
         ServiceChange change = new ServiceChange.Register(SERVICE);
-        assertThat(ServiceMapper.fromProtobuf(ServiceMapper.toProtobuf(change))).isEqualTo(change);
+        assertThat(ServiceMapper.fromProtobuf(ClientSide.encode(change))).isEqualTo(change);
     }
 
     @Test
     void aListOfInstancesKeepsEachField() {
         ServiceInstance instance = listed(INSTANCE);
         CatalogBatch batch = new CatalogBatch(List.of(instance), List.of(instance.member()), true, true);
-        assertThat(CatalogMapper.fromProtobuf(CatalogMapper.toProtobuf(batch))).isEqualTo(batch);
+        assertThat(ClientSide.decode(CatalogMapper.toProtobuf(batch))).isEqualTo(batch);
     }
 
     @Test

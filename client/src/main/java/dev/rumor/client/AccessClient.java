@@ -56,12 +56,12 @@ public final class AccessClient {
 
     /// The grants, the revocations, and the access file of the node, sorted by name.
     public List<AccessEntry> list() {
-        return AccessList.entries(read("").rows());
+        return entries(read("").rows());
     }
 
     /// The entries of one client.
     public List<AccessEntry> list(String name) {
-        return AccessList.entries(find(name).rows());
+        return entries(find(name).rows());
     }
 
     /// @param name must not have an active token
@@ -113,7 +113,7 @@ public final class AccessClient {
                 .findFirst()
                 .or(() -> known.rows().stream()
                         .filter(each -> each.is(AccessEntry.EXPIRED))
-                        .max(Comparator.comparing(each -> each.entry().time().orElseThrow())))
+                        .max(Comparator.comparing(each -> each.time().orElseThrow())))
                 .orElseThrow(() -> invalid("'" + name + "' has no grant; see 'rumor access list'"));
         if (row.statement().isEmpty()) {
             throw invalid("'" + name
@@ -140,7 +140,7 @@ public final class AccessClient {
         AccessList known = find(name);
         StatementSigner signer = signer(known);
         List<Row> tokens = known.rows().stream()
-                .filter(each -> !each.entry().id().equals(AccessEntry.CERTIFICATE))
+                .filter(each -> !each.id().equals(AccessEntry.CERTIFICATE))
                 .toList();
         if (tokens.isEmpty()) {
             throw invalid(
@@ -152,7 +152,7 @@ public final class AccessClient {
         List<AccessStatement> revocations =
                 tokens.stream().map(each -> revocation(each, signer)).toList();
         List<Row> signed = signedBy(tokens);
-        boolean keeps = signed.isEmpty() || keepsGrants.test(AccessList.entries(signed));
+        boolean keeps = signed.isEmpty() || keepsGrants.test(entries(signed));
 
         Stream<AccessStatement> renewed = signed.stream()
                 .flatMap(each -> each.statement().stream())
@@ -171,7 +171,7 @@ public final class AccessClient {
                 .filter(AccessStatement::isRevocation)
                 .map(first -> row.isOutdated() ? signer.signAgain(first) : first)
                 .orElseGet(() -> signer.revoke(
-                        row.subject(), row.entry().name(), row.statement().isEmpty()));
+                        row.subject(), row.name(), row.statement().isEmpty()));
     }
 
     /// Leaves out orphaned grants, which the revocation of one more signer must not bring back.
@@ -216,7 +216,7 @@ public final class AccessClient {
         AccessList known = read("");
         StatementSigner signer = signer(known);
         List<Row> outdated = known.rows().stream().filter(Row::isOutdated).toList();
-        if (outdated.isEmpty() || !confirms.test(AccessList.entries(outdated))) {
+        if (outdated.isEmpty() || !confirms.test(entries(outdated))) {
             return Optional.empty();
         }
         return Optional.of(submit(
@@ -232,7 +232,7 @@ public final class AccessClient {
         AccessList found = read(Rights.parseName(Arguments.required(name, "name")));
         List<Row> rows = found.rows().stream()
                 .filter(each ->
-                        each.entry().name().equals(name) || each.entry().id().equals(name))
+                        each.name().equals(name) || each.id().equals(name))
                 .toList();
         return new AccessList(found.cluster(), found.clusterIds(), found.client(), rows);
     }
@@ -288,5 +288,9 @@ public final class AccessClient {
 
     private static RumorException invalid(String message) {
         return RumorException.of(ErrorCode.INVALID, message);
+    }
+
+    private static List<AccessEntry> entries(List<Row> rows) {
+        return AccessList.entries(rows, AccessEntry::new);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.security.AccessList;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -23,14 +24,14 @@ public record AccessEntry(
         Optional<Instant> time,
         Optional<Instant> expires) {
 
-    public static final String CERTIFICATE = "certificate";
+    public static final String CERTIFICATE = AccessList.CERTIFICATE;
 
-    public static final String GRANT = "grant";
-    public static final String FILE = "file";
+    public static final String GRANT = AccessList.GRANT;
+    public static final String FILE = AccessList.FILE;
 
-    public static final String ACTIVE = "active";
-    public static final String EXPIRED = "expired";
-    public static final String REVOKED = "revoked";
+    public static final String ACTIVE = AccessList.ACTIVE;
+    public static final String EXPIRED = AccessList.EXPIRED;
+    public static final String REVOKED = AccessList.REVOKED;
     /// The grant does not count, because one of its signers is no longer an admin.
     public static final String ORPHANED = "orphaned";
 }

@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.rumor.client.text.HostAndPort;
 
 /// The host and port of a node, for example `localhost:7400` or `[::1]:7400`.
 ///
@@ -10,29 +9,10 @@ import java.util.regex.Pattern;
 public record Address(String host, int port) {
 
     /// The port that a daemon uses by default.
-    public static final int DEFAULT_PORT = 7400;
-
-    private static final int MAX_PORT = 65_535;
-
-    private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*(%[\\w.-]+)?");
-
-    /// `::1:7400` is a valid IPv6 address, but its author probably meant port 7400 of `::1`.
-    private static final Pattern AMBIGUOUS = Pattern.compile("([^\\[]*::.*):([0-9]+)");
-
-    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.+)]|([\\w.-]+))(?::([0-9]{1,5}))?");
+    public static final int DEFAULT_PORT = HostAndPort.DEFAULT_PORT;
 
     public Address {
-        Arguments.required(host, "host");
-        if (host.isEmpty()) {
-            throw new IllegalArgumentException("an address needs a host");
-        }
-        checkPort(port, 0);
-    }
-
-    private static void checkPort(int port, int min) {
-        if (port < min || port > MAX_PORT) {
-            throw new IllegalArgumentException("port " + port + " is out of range: use 1 to " + MAX_PORT);
-        }
+        HostAndPort.check(Arguments.required(host, "host"), port);
     }
 
     /// Parses the address of a node to connect to: `localhost`, `localhost:7400`, `::1` or `[::1]:7400`. The
@@ -41,42 +21,20 @@ public record Address(String host, int port) {
     /// @throws IllegalArgumentException if the text is not an address, or if its port is 0; the message is for
     ///     users
     public static Address parse(String text) {
-        Address address = parse(text, DEFAULT_PORT);
-        checkPort(address.port, 1);
-        return address;
+        HostAndPort parsed = HostAndPort.parse(Arguments.required(text, "text"));
+        return new Address(parsed.host(), parsed.port());
     }
 
     /// Like [#parse(String)], but with another default port, and port 0 is valid.
     ///
     /// @throws IllegalArgumentException if the text is not an address; the message is for users
     public static Address parse(String text, int defaultPort) {
-        Arguments.required(text, "text");
-        Matcher ambiguous = AMBIGUOUS.matcher(text);
-        if (ambiguous.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is ambiguous: put the IPv6 address in brackets, as in ["
-                    + ambiguous.group(1) + "]:" + ambiguous.group(2));
-        }
-        if (IPV6.matcher(text).matches()) {
-            return new Address(text, defaultPort);
-        }
-        Matcher parts = HOST_AND_PORT.matcher(text);
-        if (!parts.matches()
-                || parts.group(1) != null && !IPV6.matcher(parts.group(1)).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not an address: use HOST or HOST:PORT, and brackets for IPv6, as in [::1]:7400");
-        }
-        String host = parts.group(1) != null ? parts.group(1) : parts.group(2);
-        if (parts.group(3) != null) {
-            return new Address(host, Integer.parseInt(parts.group(3)));
-        }
-        if (host.matches("[0-9]+")) {
-            throw new IllegalArgumentException("'" + text + "' has no host: use HOST:PORT, as in localhost:7400");
-        }
-        return new Address(host, defaultPort);
+        HostAndPort parsed = HostAndPort.parse(Arguments.required(text, "text"), defaultPort);
+        return new Address(parsed.host(), parsed.port());
     }
 
     @Override
     public String toString() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return new HostAndPort(host, port).toString();
     }
 }

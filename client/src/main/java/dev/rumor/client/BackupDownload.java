@@ -1,15 +1,18 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.BackupMapper;
-import dev.rumor.client.protocol.BackupPart;
-import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.wire.Sha256;
+import dev.rumor.proto.client.v2.BackupEnd;
+import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BackupRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,14 +24,15 @@ record BackupDownload(Connection connection) {
     BackupSummary copyTo(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
         connection.start(ClientRequest.newBuilder().setBackup(BackupRequest.getDefaultInstance()));
         MessageDigest received = Sha256.newDigest();
-        BackupPart part;
+        BackupReply part;
         do {
             part = VersionExchange.requiring("backups", connection.address(), this::receive);
-            received.update(part.data());
-            file.write(part.data());
-            progress.accept(part.items(), part.data().length);
-        } while (part.end().isEmpty());
-        BackupSummary summary = part.end().get();
+            byte[] data = part.getData().toByteArray();
+            received.update(data);
+            file.write(data);
+            progress.accept(part.getItems(), data.length);
+        } while (!part.hasEnd());
+        BackupSummary summary = fromProtobuf(part.getEnd());
         if (!HexFormat.of().formatHex(received.digest()).equals(summary.sha256())) {
             throw RumorException.failed(
                     "the backup was damaged on its way from " + connection.address() + ": checksum mismatch");
@@ -36,8 +40,20 @@ record BackupDownload(Connection connection) {
         return summary;
     }
 
-    private BackupPart receive() {
+    private BackupReply receive() {
         return connection.next(
-                ClientReply.AnsweredCase.BACKUP, false, reply -> BackupMapper.fromProtobuf(reply.getBackup()));
+                ClientReply.AnsweredCase.BACKUP, false, ClientReply::getBackup);
+    }
+
+    private static BackupSummary fromProtobuf(BackupEnd end) {
+        return new BackupSummary(
+                end.getNode(),
+                Instant.ofEpochMilli(end.getTimeMs()),
+                end.getKeys(),
+                end.getHistoryEntries(),
+                end.getRollouts(),
+                end.getSize(),
+                end.getSha256(),
+                end.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(end.getOutOfContactMs())) : Optional.empty());
     }
 }

@@ -1,12 +1,12 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.CatalogMapper;
+import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Receives lists of instances or members from one daemon, and joins their parts. It has its own connection.
@@ -21,21 +21,23 @@ final class CatalogReader implements AutoCloseable {
     }
 
     /// Waits for the next complete list.
-    CatalogBatch next() {
-        List<ServiceInstance> instances = new ArrayList<>();
-        List<CatalogMember> members = new ArrayList<>();
-        CatalogBatch part;
+    <T> List<T> next(Function<CatalogReply, List<T>> decode) {
+        List<T> all = new ArrayList<>();
+        CatalogReply part;
         do {
             part = VersionExchange.requiring("services", connection.address(), this::receive);
-            instances.addAll(part.instances());
-            members.addAll(part.members());
-        } while (!part.isComplete());
-        return new CatalogBatch(List.copyOf(instances), List.copyOf(members), true, part.isLast());
+            try {
+                all.addAll(decode.apply(part));
+            } catch (IllegalArgumentException invalid) {
+                close();
+                throw RumorException.failed("the node sent an invalid catalogue: " + invalid.getMessage());
+            }
+        } while (!part.getComplete());
+        return List.copyOf(all);
     }
 
-    private CatalogBatch receive() {
-        return connection.next(
-                ClientReply.AnsweredCase.CATALOG, true, reply -> CatalogMapper.fromProtobuf(reply.getCatalog()));
+    private CatalogReply receive() {
+        return connection.next(ClientReply.AnsweredCase.CATALOG, true, ClientReply::getCatalog);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.rumor.client;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
@@ -326,7 +325,7 @@ final class Connection implements AutoCloseable {
         String message =
                 failure.getText().isEmpty() ? "the node refused the request without a reason" : failure.getText();
         boolean temporary = failure.getCode() == Failure.Code.CODE_REFUSED;
-        return RumorException.refused(ProtobufMapper.errorCode(failure), message, failure.getRecord(), temporary);
+        return RumorException.refused(errorCode(failure), message, failure.getRecord(), temporary);
     }
 
     @Override
@@ -336,5 +335,21 @@ final class Connection implements AutoCloseable {
         } catch (IOException ignored) {
             // The connection is unusable in any case.
         }
+    }
+
+    /// A daemon of release 0.2 sends no error code, and a later one can send an unknown code.
+    private static ErrorCode errorCode(Failure failure) {
+        for (ErrorCode each : ErrorCode.values()) {
+            if (each.label().equals(failure.getError())) {
+                return each;
+            }
+        }
+        return switch (failure.getCode()) {
+            case CODE_INVALID -> ErrorCode.INVALID;
+            case CODE_UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
+            case CODE_UNKNOWN -> ErrorCode.NOT_KNOWN;
+            case CODE_CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
+            case CODE_REFUSED, CODE_UNSPECIFIED, UNRECOGNIZED -> ErrorCode.OUTCOME_UNKNOWN;
+        };
     }
 }

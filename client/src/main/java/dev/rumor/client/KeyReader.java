@@ -1,7 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.GateReport;
@@ -10,6 +8,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
@@ -20,7 +19,9 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     private final Connection connection;
     private final boolean follows;
     private Iterator<KeyEvent> events = Collections.emptyIterator();
-    private KeyBatch batch = new KeyBatch(List.of(), false);
+    private Map<KeyValue, KeyAttributes> attributes = Map.of();
+    private List<String> readable = List.of();
+    private boolean ended;
 
     private KeyReader(Connection connection, boolean follows) {
         this.connection = connection;
@@ -46,7 +47,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
 
     @Override
     public boolean hasNext() {
-        while (!events.hasNext() && !batch.isLast()) {
+        while (!events.hasNext() && !ended) {
             receive();
         }
         return events.hasNext();
@@ -54,21 +55,26 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
 
     /// Waits for the next reply.
     void receive() {
-        batch = connection.next(
-                ClientReply.AnsweredCase.WATCH, follows, reply -> ProtobufMapper.fromProtobuf(reply.getWatch()));
-        events = batch.events().iterator();
+        events = connection.next(ClientReply.AnsweredCase.WATCH, follows, reply -> {
+            KeyMessages.Events received = KeyMessages.fromProtobuf(reply.getWatch());
+            attributes = received.attributes();
+            readable = List.copyOf(reply.getWatch().getReadableList());
+            ended = reply.getWatch().getEnd();
+            return received.list().iterator();
+        });
     }
 
     /// @param value that of the last event
     AttributedValue withAttributes(KeyValue value) {
-        return new AttributedValue(value, batch.attributesOf(value));
+        return new AttributedValue(
+                value, attributes.isEmpty() ? KeyAttributes.NONE : attributes.getOrDefault(value, KeyAttributes.NONE));
     }
 
-    /// The [KeyBatch.Scope#readable] of the last event. Empty if the daemon is too old to name these parts.
+    /// The `WatchReply.readable` of the last event. Empty if the daemon is too old to name these parts.
     Optional<List<String>> readable() {
         return connection.isBeforeRelease05()
                 ? Optional.empty()
-                : Optional.of(batch.scope().readable());
+                : Optional.of(readable);
     }
 
     /// Whether [#next] returns without waiting for the daemon.

@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.WatchRequest;
 import java.time.Duration;

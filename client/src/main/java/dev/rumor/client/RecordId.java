@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.wire.Format1Id;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,8 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.CursorTracker;
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
@@ -63,11 +61,11 @@ final class RecordReader implements AutoCloseable {
 
     /// Waits for the next batch.
     void receive() {
-        RecordBatch batch = connection.next(
-                ClientReply.AnsweredCase.READ, follows, reply -> ProtobufMapper.fromProtobuf(reply.getRead()));
-        position.update(batch.startCursor());
-        events = batch.steps().iterator();
-        ended = batch.isLast();
+        events = connection.next(ClientReply.AnsweredCase.READ, follows, reply -> {
+            position.update(reply.getRead().getCursor());
+            ended = reply.getRead().getEnd();
+            return RecordMessages.steps(reply.getRead()).iterator();
+        });
         if (ended) {
             connection.close();
         }
@@ -78,7 +76,11 @@ final class RecordReader implements AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return position.pass(events.next(), allowsSuffix);
+        ReadEvent step = events.next();
+        String cursor = position.pass(step.cursor(), allowsSuffix);
+        return step instanceof ReadEvent.Received received
+                ? new ReadEvent.Received(received.record(), cursor)
+                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), cursor);
     }
 
     /// Closing the stream closes this reader.

@@ -1,11 +1,11 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.DeployMapper;
-import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.RolloutCall.Action;
-import dev.rumor.client.protocol.RolloutMapper;
+import static dev.rumor.client.RolloutMessages.request;
+
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ValueRefusal;
+import dev.rumor.client.wire.Labels;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutReply;
@@ -13,8 +13,6 @@ import dev.rumor.proto.client.v2.RolloutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -35,13 +33,14 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
 
     RolloutReport start(RolloutPlan plan, List<String> services) {
         DeployPlan given = DeployPlan.of(Arguments.required(plan, "plan")).services(services);
-        return report(RolloutCall.of(Action.START, given));
+        return report(request(RolloutVerb.START, given, List.of()));
     }
 
     DeployReport deploy(DeployPlan plan, List<String> uncheckedSyntax, boolean isDryRun) {
-        RolloutCall call = RolloutCall.of(isDryRun ? Action.DRY_RUN : Action.DEPLOY, plan, uncheckedSyntax);
+        RolloutRequest.Builder call =
+                request(isDryRun ? RolloutVerb.DRY_RUN : RolloutVerb.DEPLOY, plan, uncheckedSyntax);
         try {
-            return send(call, reply -> DeployMapper.result(reply, isDryRun));
+            return send(call, reply -> RolloutMessages.result(reply, isDryRun));
         } catch (RumorException e) {
             if (hasCheckedSkippedSyntax(e, uncheckedSyntax)) {
                 throw RumorException.of(
@@ -63,25 +62,25 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
     }
 
     RolloutReport resume(String id, int tolerated) {
-        return report(new RolloutCall(Action.RESUME, id, Optional.empty(), List.of(), OptionalInt.of(tolerated), ""));
+        return report(request(RolloutVerb.RESUME, id).setTolerated(tolerated));
     }
 
     RolloutReport undo(String id, String message) {
         Arguments.required(message, "message");
-        return report(new RolloutCall(Action.UNDO, id, Optional.empty(), List.of(), OptionalInt.empty(), message));
+        return report(request(RolloutVerb.UNDO, id).setMessage(message));
     }
 
-    RolloutReport call(Action action, String id) {
-        return report(RolloutCall.of(action, id));
+    RolloutReport call(RolloutVerb action, String id) {
+        return report(request(action, id));
     }
 
     RolloutDetails details(String id) {
-        return details(RolloutCall.of(Action.STATUS, id), List.of());
+        return details(request(RolloutVerb.STATUS, id), List.of());
     }
 
     List<RolloutDetails> list() {
         List<RolloutDetails> all = new ArrayList<>();
-        for (String id : send(RolloutCall.of(Action.LIST, ""), RolloutReply::getIdsList)) {
+        for (String id : send(request(RolloutVerb.LIST, ""), RolloutReply::getIdsList)) {
             try {
                 all.add(details(id));
             } catch (RumorException e) {
@@ -117,7 +116,7 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
                 throw RumorException.failed("interrupted while waiting for the rollout " + id);
             }
             RolloutDetails next =
-                    details(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
+                    details(request(RolloutVerb.PROGRESS, id), last.status().changes());
             if (next.hasChangedSince(last)
                     || next.report().remaining().toSeconds()
                             != last.report().remaining().toSeconds()) {
@@ -128,19 +127,20 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         return last;
     }
 
-    private RolloutReport report(RolloutCall call) {
+    private RolloutReport report(RolloutRequest.Builder call) {
         return details(call, List.of()).report();
     }
 
-    private RolloutDetails details(RolloutCall call, List<KeyChange> knownChanges) {
-        Arguments.required(call.rollout(), "id");
-        return send(call, reply -> DeployMapper.details(reply.getStatus(), knownChanges));
+    private RolloutDetails details(RolloutRequest.Builder call, List<KeyChange> knownChanges) {
+        return send(call, reply -> RolloutMessages.details(reply.getStatus(), knownChanges));
     }
 
-    private <T> T send(RolloutCall call, Function<RolloutReply, T> decode) {
-        ClientRequest.Builder request = request(call);
-        Duration extraTime = call.plan().isPresent() ? PLANNING : Duration.ZERO;
-        String feature = call.needsDeployments() ? "deployments, approvals, undo and --service" : "rollouts";
+    private <T> T send(RolloutRequest.Builder call, Function<RolloutReply, T> decode) {
+        RolloutVerb verb = Labels.parseInRollout(RolloutVerb.values(), call.getAction(), "action");
+        boolean needsDeployments = verb.needsDeployments(call.getDeployment().getServicesCount() > 0);
+        ClientRequest.Builder request = wrap(call.build(), needsDeployments);
+        Duration extraTime = call.hasPlan() ? PLANNING : Duration.ZERO;
+        String feature = needsDeployments ? "deployments, approvals, undo and --service" : "rollouts";
         ClientReply reply = VersionExchange.requiring(feature, address, () -> exchange.apply(request, extraTime));
         try {
             return decode.apply(reply.getRollout());
@@ -149,8 +149,7 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
         }
     }
 
-    private static ClientRequest.Builder request(RolloutCall call) {
-        RolloutRequest request = RolloutMapper.toProtobuf(call);
+    private static ClientRequest.Builder wrap(RolloutRequest request, boolean needsDeployments) {
         if (request.getSerializedSize() > RumorClient.MAX_PAYLOAD_BYTES) {
             throw RumorException.of(
                     ErrorCode.TOO_LARGE,
@@ -158,6 +157,6 @@ record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration
                             + " bytes; with 'rumor import --sign', jobs apply a larger set at once");
         }
         ClientRequest.Builder message = ClientRequest.newBuilder();
-        return call.needsDeployments() ? message.setDeployment(request) : message.setRollout(request);
+        return needsDeployments ? message.setDeployment(request) : message.setRollout(request);
     }
 }

@@ -2,21 +2,13 @@ package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.DiagnosisMapper;
-import dev.rumor.client.protocol.DoctorMapper;
-import dev.rumor.client.protocol.HealthMapper;
-import dev.rumor.client.protocol.HistoryMapper;
-import dev.rumor.client.protocol.OlderServices;
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.ServiceChange;
-import dev.rumor.client.protocol.ServiceMapper;
-import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.wire.RequestLimits;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
@@ -30,6 +22,7 @@ import dev.rumor.proto.client.v2.GetRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
+import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.client.v2.WriteReply;
@@ -48,6 +41,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A client of one daemon.
@@ -217,7 +211,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         Arguments.required(topic, "topic");
         Arguments.required(wait, "wait");
         checkLimits(topic, payloads);
-        BroadcastRequest.Builder request = ProtobufMapper.toProtobuf(wait);
+        BroadcastRequest.Builder request = RecordMessages.toProtobuf(wait);
         for (byte[] each : payloads) {
             request.addRecords(
                     NewRecord.newBuilder().setTopic(topic).setPayload(UnsafeByteOperations.unsafeWrap(each)));
@@ -254,7 +248,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
             throw RumorException.failed(
                     "the node confirmed " + result.getCount() + " records, but " + count + " were sent");
         }
-        return ProtobufMapper.fromProtobuf(result, wait);
+        return RecordMessages.fromProtobuf(result, wait);
     }
 
     /// Reads the records that the daemon has stored, ordered by time. The order is the same on every node, and
@@ -387,11 +381,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                             + "; upgrade the daemon");
         }
         ClientRequest.Builder request =
-                ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, attributes, wait));
+                ClientRequest.newBuilder().setWrite(KeyMessages.toProtobuf(changes, attributes, wait));
         if (isRestore || !message.isEmpty()) {
             request.getWriteBuilder().setMessage(message).setRestore(isRestore);
         }
-        return ProtobufMapper.fromProtobuf(
+        return RecordMessages.fromProtobuf(
                 request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
     }
 
@@ -430,7 +424,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 .withRollout(reply.getRollout())
                 .withRevert(reply.getRevert());
         return reply.getValuesCount() > 0
-                ? Optional.of(new AttributedValue(ProtobufMapper.fromProtobuf(reply.getValues(0)), attributes))
+                ? Optional.of(new AttributedValue(KeyMessages.fromProtobuf(reply.getValues(0)), attributes))
                 : Optional.empty();
     }
 
@@ -439,7 +433,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public List<KeyValue> history(String key) {
         Arguments.required(key, "key");
         GetReply reply = get(GetRequest.newBuilder().setKey(key).setHistory(true), Duration.ZERO);
-        return reply.getValuesList().stream().map(ProtobufMapper::fromProtobuf).toList();
+        return reply.getValuesList().stream().map(KeyMessages::fromProtobuf).toList();
     }
 
     private GetReply get(GetRequest.Builder get, Duration extraTime) {
@@ -532,8 +526,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     private HistoryPage readPage(HistoryQuery query, HistoryFilter filter) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setHistory(HistoryMapper.toProtobuf(query, filter));
-        return HistoryMapper.fromProtobuf(
+        ClientRequest.Builder request = ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query, filter));
+        return HistoryMessages.fromProtobuf(
                 historyRequest(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
     }
 
@@ -592,14 +586,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         Arguments.required(revert, "revert");
         Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
-                .setRevert(HistoryMapper.toProtobuf(revert, message, wait)
+                .setRevert(HistoryMessages.toProtobuf(revert, message, wait)
                         .setSkipUnknown(skipUnknown)
                         .setDryRun(isDryRun));
         CompletableFuture<ClientReply> answer = requests.follow(
-                request, wait.within(), step -> progress.accept(HistoryMapper.fromProtobuf(step.getRevertProgress())));
+                request, wait.within(), step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
         ClientReply reply = VersionExchange.requiring(
                 "a history", address, () -> Connection.checkReply(await(answer), AnsweredCase.REVERT));
-        return HistoryMapper.fromProtobuf(reply.getRevert(), wait);
+        return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
     }
 
     /// Removes all values of a key except the current one from all members. Needs the right `admin`.
@@ -619,11 +613,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         Arguments.required(key, "key");
         Arguments.required(wait, "wait");
         ClientRequest.Builder request = ClientRequest.newBuilder()
-                .setPurge(HistoryMapper.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
+                .setPurge(HistoryMessages.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
         WriteReply reply =
                 historyRequest(request, wait.within(), AnsweredCase.WRITE).getWrite();
         return new Purged(
-                ProtobufMapper.fromProtobuf(reply.getWritten(), wait),
+                RecordMessages.fromProtobuf(reply.getWritten(), wait),
                 reply.hasErasure() ? reply.getErasure().getRemainsInList() : List.of(Purged.OLDER_RELEASE));
     }
 
@@ -635,31 +629,32 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Adds or replaces an instance of a service on the daemon's member. It remains when this client is closed.
     public void register(ServiceDefinition service) {
-        OlderServices.missingFeature(Arguments.required(service, "service")).ifPresent(this::requireRelease04);
-        change(new ServiceChange.Register(service));
+        ServiceMessages.missingFeature(Arguments.required(service, "service")).ifPresent(this::requireRelease04);
+        change(ServiceRequest.newBuilder().setRegister(ServiceMessages.toProtobuf(service)));
     }
 
     /// Removes an instance of the daemon's member with its checks, and returns whether it existed.
     public boolean deregister(String id) {
-        return change(new ServiceChange.Deregister(Arguments.required(id, "id")));
+        return change(ServiceRequest.newBuilder().setDeregister(Arguments.required(id, "id")));
     }
 
     /// Adds or replaces a check of the instance [CheckDefinition#serviceId], or of the daemon's member.
     public void addCheck(CheckDefinition check) {
-        OlderServices.missingFeature(Arguments.required(check, "check")).ifPresent(this::requireRelease04);
-        change(new ServiceChange.AddCheck(check));
+        ServiceMessages.missingFeature(Arguments.required(check, "check")).ifPresent(this::requireRelease04);
+        change(ServiceRequest.newBuilder().setAddCheck(ServiceMessages.toProtobuf(check)));
     }
 
     /// Returns whether the check existed.
     public boolean removeCheck(String id) {
-        return change(new ServiceChange.RemoveCheck(Arguments.required(id, "id")));
+        return change(ServiceRequest.newBuilder().setRemoveCheck(Arguments.required(id, "id")));
     }
 
     /// Reports the status of a TTL check, see [CheckDefinition#id].
     public void updateCheck(String id, CheckStatus status, String output) {
         Arguments.required(id, "id");
         Arguments.required(status, "status");
-        change(new ServiceChange.UpdateCheck(id, status, Arguments.required(output, "output")));
+        Arguments.required(output, "output");
+        change(ServiceRequest.newBuilder().setUpdateCheck(ServiceMessages.update(id, status, output)));
     }
 
     /// Begins or ends maintenance, during which an instance is critical.
@@ -667,7 +662,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param id the id of an instance; empty for all instances of the daemon's member
     public void maintenance(String id, boolean enabled, String reason) {
         Arguments.required(id, "id");
-        change(new ServiceChange.Maintenance(id, enabled, Arguments.required(reason, "reason")));
+        Arguments.required(reason, "reason");
+        change(ServiceRequest.newBuilder().setMaintenance(ServiceMessages.maintenance(id, enabled, reason)));
     }
 
     /// Release 0.2 refuses all services, but 0.3 would ignore the fields that it does not know.
@@ -679,8 +675,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         }
     }
 
-    private boolean change(ServiceChange change) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setService(ServiceMapper.toProtobuf(change));
+    private boolean change(ServiceRequest.Builder change) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setService(change);
         ClientReply reply = VersionExchange.requiring(
                 "services", address, () -> request(request, Duration.ZERO, AnsweredCase.SERVICE));
         return reply.getService().getExisted();
@@ -691,17 +687,17 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param service empty for all services that this client may discover
     public List<ServiceInstance> instances(String service) {
         Arguments.required(service, "service");
-        return catalog(CatalogRequest.newBuilder().setService(service)).instances();
+        return catalog(CatalogRequest.newBuilder().setService(service), CatalogMessages::instances);
     }
 
     /// Returns the members with their tags and checks. Fails at once if the daemon is not ready.
     public List<CatalogMember> catalogMembers() {
-        return catalog(CatalogRequest.newBuilder().setMembers(true)).members();
+        return catalog(CatalogRequest.newBuilder().setMembers(true), CatalogMessages::members);
     }
 
-    private CatalogBatch catalog(CatalogRequest.Builder request) {
+    private <T> List<T> catalog(CatalogRequest.Builder request, Function<CatalogReply, List<T>> decode) {
         try (CatalogReader reader = new CatalogReader(open(), request)) {
-            return reader.next();
+            return reader.next(decode);
         }
     }
 
@@ -752,7 +748,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Continues a deployment that waits for an approval.
     public RolloutReport approveRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.APPROVE, id);
+        return rolloutClient().call(RolloutVerb.APPROVE, id);
     }
 
     /// Writes the values that a completed rollout has replaced, on all members at once.
@@ -765,7 +761,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#rollout], with the tests of the keys and the next steps.
     public RolloutReport rolloutReport(String id) {
-        return rolloutClient().call(RolloutCall.Action.STATUS, id);
+        return rolloutClient().call(RolloutVerb.STATUS, id);
     }
 
     /// Like [#rollouts], with the tests of the keys and the next steps.
@@ -785,7 +781,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this rollout
     public RolloutStatus rollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.STATUS, id).status();
+        return rolloutClient().call(RolloutVerb.STATUS, id).status();
     }
 
     /// Returns the open rollouts and those that have ended recently, the newest first.
@@ -795,12 +791,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Ends a rollout. All members show the stable values.
     public RolloutStatus abortRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.ABORT, id).status();
+        return rolloutClient().call(RolloutVerb.ABORT, id).status();
     }
 
     /// Continues a paused rollout. The daemon of this client then advances it.
     public RolloutStatus resumeRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.RESUME, id).status();
+        return rolloutClient().call(RolloutVerb.RESUME, id).status();
     }
 
     /// Like [#resumeRollout(String)], with a new number of members that may stay silent.
@@ -810,7 +806,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Makes the new values stable without the remaining stages.
     public RolloutStatus promoteRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.PROMOTE, id).status();
+        return rolloutClient().call(RolloutVerb.PROMOTE, id).status();
     }
 
     /// Waits until a rollout has ended, also while it is paused. Only [RolloutStatus.State#COMPLETED] is a success.
@@ -847,8 +843,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getUsageBuilder().setKey(Arguments.required(key, "key")).setPrefix(isPrefix);
         ClientReply reply = VersionExchange.requiring(
-                "'rumor usage'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.USAGE));
-        return new KeyUsage(key, isPrefix, UsageMapper.hosts(reply.getUsage()));
+                "'rumor usage'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.USAGE));
+        return new KeyUsage(key, isPrefix, UsageMessages.hosts(reply.getUsage()));
     }
 
     /// Makes the members forget that a client has read a key or a prefix, until it reads again. Returns the members
@@ -863,7 +859,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 .setClient(Arguments.required(client, "client"))
                 .setHost(Arguments.required(host, "host"));
         ClientReply reply = VersionExchange.requiring(
-                "'rumor usage --forget'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.FORGET));
+                "'rumor usage --forget'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.FORGET));
         return List.copyOf(reply.getForget().getHostsList());
     }
 
@@ -896,7 +892,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
             return VersionExchange.requiring(
                             "'rumor access'",
                             address,
-                            () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.ACCESS))
+                            () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.ACCESS))
                     .getAccess();
         });
     }
@@ -904,7 +900,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// The members of the cluster, ordered by name, including the daemon itself.
     public List<Member> members() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setMembers(MembersRequest.getDefaultInstance());
-        return ProtobufMapper.fromProtobuf(
+        return StatusMessages.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.MEMBERS).getMembers());
     }
 
@@ -918,7 +914,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 .setDiagnosis(DiagnosisRequest.newBuilder().setName(member));
         ClientReply reply = VersionExchange.requiring(
                 "details of members", address, () -> request(request, Duration.ZERO, AnsweredCase.DIAGNOSIS));
-        return DiagnosisMapper.fromProtobuf(reply.getDiagnosis());
+        return DiagnosisMessages.fromProtobuf(reply.getDiagnosis());
     }
 
     /// Asks all members for their problems. This takes up to five seconds if a member does not answer.
@@ -927,8 +923,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public DoctorReport doctor() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setDoctor(DoctorRequest.getDefaultInstance());
         ClientReply reply = VersionExchange.requiring(
-                "'rumor doctor'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.DOCTOR));
-        return DoctorMapper.fromProtobuf(reply.getDoctor());
+                "'rumor doctor'", address, () -> request(request, RequestLimits.MAX_WAIT, AnsweredCase.DOCTOR));
+        return DiagnosisMessages.fromProtobuf(reply.getDoctor());
     }
 
     /// The name and the tags in the settings of the daemon. Needs no right.
@@ -942,14 +938,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     public Status status() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return ProtobufMapper.fromProtobuf(
+        return StatusMessages.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
     /// Returns how far you can rely on the keys of the daemon; empty if it runs release 0.2.
     public Optional<Health> health() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return HealthMapper.fromProtobuf(
+        return StatusMessages.health(
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
@@ -957,7 +953,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// them since release 0.4.
     public List<MemberFault> faults() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
-        return HealthMapper.faults(
+        return StatusMessages.faults(
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
@@ -979,8 +975,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @throws RumorException if the daemon does not know the record, or which members have stored it
     public Receipts receipts(RecordId id) {
         Arguments.required(id, "id");
-        ClientRequest.Builder request = ClientRequest.newBuilder().setReceipts(ProtobufMapper.toProtobuf(id));
-        return ProtobufMapper.fromProtobuf(
+        ClientRequest.Builder request = ClientRequest.newBuilder().setReceipts(RecordMessages.toProtobuf(id));
+        return RecordMessages.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.RECEIPTS).getReceipts());
     }
 

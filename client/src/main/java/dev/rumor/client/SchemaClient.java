@@ -1,7 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.SchemaMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.SchemaReply;
@@ -23,25 +21,25 @@ record SchemaClient(Address address, BiFunction<ClientRequest.Builder, Duration,
 
     SchemaReport set(SchemaRule rule, String message, Wait wait) {
         SchemaRequest.Builder request =
-                change(message, wait).setSet(SchemaMapper.toProtobuf(Arguments.required(rule, "rule")));
-        return SchemaMapper.report(send(request, wait.within().plus(CHECKING)), wait);
+                change(message, wait).setSet(SchemaMessages.toProtobuf(Arguments.required(rule, "rule")));
+        return SchemaMessages.report(send(request, wait.within().plus(CHECKING)), wait);
     }
 
     List<SchemaRule> list() {
         SchemaReply reply = send(SchemaRequest.newBuilder().setList(true), Duration.ZERO);
-        return reply.getRulesList().stream().map(SchemaMapper::rule).toList();
+        return reply.getRulesList().stream().map(SchemaMessages::rule).toList();
     }
 
     Optional<Acknowledgement> delete(String pattern, String message, Wait wait) {
         SchemaReply reply =
                 send(change(message, wait).setDelete(Arguments.required(pattern, "pattern")), wait.within());
         return reply.hasWritten()
-                ? Optional.of(ProtobufMapper.fromProtobuf(reply.getWritten(), wait))
+                ? Optional.of(RecordMessages.fromProtobuf(reply.getWritten(), wait))
                 : Optional.empty();
     }
 
     private static SchemaRequest.Builder change(String message, Wait wait) {
-        return SchemaMapper.change(Arguments.required(message, "message"), Arguments.required(wait, "wait"));
+        return SchemaMessages.change(Arguments.required(message, "message"), Arguments.required(wait, "wait"));
     }
 
     private SchemaReply send(SchemaRequest.Builder request, Duration extraTime) {

@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.ScopeMapper;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +30,7 @@ final class ScopeSender {
         try {
             if (scope != null && connection != null) {
                 connection.send(List.of(ClientRequest.newBuilder()
-                        .setScope(ScopeMapper.toProtobuf(scope))
+                        .setScope(KeyMessages.toProtobuf(scope))
                         .build()));
             }
         } catch (IOException lost) {

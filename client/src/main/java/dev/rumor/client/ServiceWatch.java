@@ -58,7 +58,7 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
     private CatalogReader start(Connection connection) {
         CatalogReader reader = new CatalogReader(
                 connection, CatalogRequest.newBuilder().setService(service).setFollow(true));
-        newest = reader.next().instances();
+        newest = reader.next(CatalogMessages::instances);
         return reader;
     }
 
@@ -76,7 +76,7 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
 
     private boolean receive(CatalogReader reader) {
         while (!hasReceived()) {
-            newest = reader.next().instances();
+            newest = reader.next(CatalogMessages::instances);
         }
         return true;
     }

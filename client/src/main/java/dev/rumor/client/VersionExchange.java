@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.HistoryMapper;
-import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
@@ -45,7 +44,7 @@ final class VersionExchange {
     }
 
     private static String shorten(String name) {
-        return name.substring(0, Math.min(name.length(), HistoryMapper.MAX_USER_CHARACTERS));
+        return name.substring(0, Math.min(name.length(), RequestLimits.MAX_USER_CHARACTERS));
     }
 
     /// @throws RumorException if this client would misread the replies of the daemon
@@ -82,7 +81,7 @@ final class VersionExchange {
     /// @param members needed only for a daemon of release 0.2
     static Versions versions(ClientReply reply, Supplier<List<Member>> members) {
         if (reply.getFailure().getCode() != Failure.Code.CODE_UNSUPPORTED) {
-            return ProtobufMapper.fromProtobuf(Connection.checkReply(reply, ClientReply.AnsweredCase.VERSIONS)
+            return StatusMessages.fromProtobuf(Connection.checkReply(reply, ClientReply.AnsweredCase.VERSIONS)
                     .getVersions());
         }
         List<Member> all = members.get();

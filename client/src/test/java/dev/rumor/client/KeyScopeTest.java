@@ -3,6 +3,7 @@ package dev.rumor.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.protocol.ScopeMapper;
+import dev.rumor.client.wire.ScopeLimits;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,13 +35,13 @@ class KeyScopeTest {
 
     @Test
     void onlyALargeScopeWidensInARequest() {
-        assertThat(ScopeMapper.fromProtobuf(ScopeMapper.toProtobuf(SCOPE))).isEqualTo(SCOPE);
-        Set<String> many = IntStream.rangeClosed(0, ScopeMapper.MAX_ENTRIES)
+        assertThat(ScopeMapper.fromProtobuf(KeyMessages.toProtobuf(SCOPE))).isEqualTo(SCOPE);
+        Set<String> many = IntStream.rangeClosed(0, ScopeLimits.MAX_ENTRIES)
                 .mapToObj(String::valueOf)
                 .collect(Collectors.toSet());
         KeyScope large = new KeyScope(SCOPE.sources(), many, List.of(), List.of(), SCOPE.ignored(), Set.of());
-        assertThat(ScopeMapper.toProtobuf(large).getNamesList()).isEmpty();
-        assertThat(ScopeMapper.fromProtobuf(ScopeMapper.toProtobuf(large)).affected(List.of("a/secret", "a/other")))
+        assertThat(KeyMessages.toProtobuf(large).getNamesList()).isEmpty();
+        assertThat(ScopeMapper.fromProtobuf(KeyMessages.toProtobuf(large)).affected(List.of("a/secret", "a/other")))
                 .containsExactly("a/other");
     }
 

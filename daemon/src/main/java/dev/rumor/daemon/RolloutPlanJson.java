@@ -9,7 +9,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.http.api.PlanReader;

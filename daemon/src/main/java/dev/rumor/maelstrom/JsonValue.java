@@ -1,6 +1,6 @@
 package dev.rumor.maelstrom;
 
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import dev.rumor.wire.frame.MalformedException;
 import java.io.StringWriter;
 import java.math.BigInteger;

@@ -10,7 +10,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
-import dev.rumor.client.text.HistoryJson;
+import dev.rumor.client.json.HistoryJson;
 import dev.rumor.node.Rumor;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;

@@ -8,6 +8,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.shared.BackupContent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;

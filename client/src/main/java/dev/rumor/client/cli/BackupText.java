@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;

@@ -12,7 +12,7 @@ import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;

@@ -18,7 +18,7 @@ import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.cli.signing.UnsignedWrites;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

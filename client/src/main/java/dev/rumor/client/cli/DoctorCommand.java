@@ -10,7 +10,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
-import dev.rumor.client.text.DoctorJson;
+import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.text.Quantity;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;

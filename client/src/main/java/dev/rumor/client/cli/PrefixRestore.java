@@ -16,6 +16,7 @@ import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.cli.formats.SkippedKeys;
 import dev.rumor.client.cli.signing.UnsignedWrites;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;

@@ -5,7 +5,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;

@@ -11,6 +11,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import java.io.IOException;

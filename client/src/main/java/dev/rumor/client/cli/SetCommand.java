@@ -15,7 +15,7 @@ import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.cli.formats.ValueArgument;
 import dev.rumor.client.cli.signing.UnsignedWrites;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.IOException;

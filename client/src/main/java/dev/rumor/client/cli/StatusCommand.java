@@ -12,7 +12,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Comparator;

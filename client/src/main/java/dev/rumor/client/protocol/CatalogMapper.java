@@ -2,20 +2,15 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
-import dev.rumor.client.CheckStatus;
-import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
 import dev.rumor.proto.client.v2.InstanceInfo;
 import dev.rumor.proto.client.v2.MemberInfo;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts a [CatalogBatch] to the messages of client.proto, and back.
+/// Encodes a [CatalogBatch].
 @NullMarked
 public final class CatalogMapper {
 
@@ -28,21 +23,6 @@ public final class CatalogMapper {
         return reply.setComplete(batch.isComplete()).setEnd(batch.isLast()).build();
     }
 
-    /// @throws RumorException if the reply is invalid
-    public static CatalogBatch fromProtobuf(CatalogReply reply) {
-        try {
-            return new CatalogBatch(
-                    reply.getInstancesList().stream()
-                            .map(CatalogMapper::instance)
-                            .toList(),
-                    reply.getMembersList().stream().map(CatalogMapper::member).toList(),
-                    reply.getComplete(),
-                    reply.getEnd());
-        } catch (IllegalArgumentException invalid) {
-            throw RumorException.failed("the node sent an invalid catalogue: " + invalid.getMessage());
-        }
-    }
-
     private static InstanceInfo toProtobuf(ServiceInstance instance) {
         return InstanceInfo.newBuilder()
                 .setMember(toProtobuf(instance.member()))
@@ -51,15 +31,6 @@ public final class CatalogMapper {
                 .setStatus(instance.status().label())
                 .setWrittenMs(instance.written().toEpochMilli())
                 .build();
-    }
-
-    private static ServiceInstance instance(InstanceInfo info) {
-        return new ServiceInstance(
-                member(info.getMember()),
-                ServiceMapper.fromProtobuf(info.getService()),
-                checks(info.getChecksList()),
-                CheckStatus.parse(info.getStatus()),
-                Instant.ofEpochMilli(info.getWrittenMs()));
     }
 
     private static MemberInfo toProtobuf(CatalogMember member) {
@@ -76,19 +47,6 @@ public final class CatalogMapper {
                 .build();
     }
 
-    private static CatalogMember member(MemberInfo info) {
-        return new CatalogMember(
-                info.getName(),
-                info.getOrigin(),
-                info.getAddress(),
-                info.getPort(),
-                info.getVersion(),
-                Collections.unmodifiableMap(new TreeMap<>(info.getTagsMap())),
-                info.getAbsent(),
-                checks(info.getChecksList()),
-                Instant.ofEpochMilli(info.getWrittenMs()));
-    }
-
     private static List<CheckInfo> toProtobuf(List<CheckState> checks) {
         return checks.stream()
                 .map(check -> CheckInfo.newBuilder()
@@ -100,19 +58,6 @@ public final class CatalogMapper {
                         .setOutput(check.output())
                         .setServiceId(check.serviceId())
                         .build())
-                .toList();
-    }
-
-    private static List<CheckState> checks(List<CheckInfo> checks) {
-        return checks.stream()
-                .map(info -> new CheckState(
-                        info.getId(),
-                        info.getName(),
-                        info.getKind(),
-                        CheckStatus.parse(info.getStatus()),
-                        info.getNotes(),
-                        info.getOutput(),
-                        info.getServiceId()))
                 .toList();
     }
 }

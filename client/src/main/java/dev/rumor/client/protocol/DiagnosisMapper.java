@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts a [MemberDiagnosis] to and from the client protocol.
+/// Encodes a [MemberDiagnosis].
 @NullMarked
 public final class DiagnosisMapper {
 
@@ -42,27 +42,6 @@ public final class DiagnosisMapper {
             reply.addBrokenLinksBuilder().setOne(each.one()).setOther(each.other());
         }
         return reply.build();
-    }
-
-    public static MemberDiagnosis fromProtobuf(DiagnosisReply reply) {
-        MembersReply members =
-                MembersReply.newBuilder().addMembers(reply.getMember()).build();
-        return new MemberDiagnosis(
-                ProtobufMapper.fromProtobuf(members).get(0),
-                reply.getSuspected(),
-                reply.getRecentAbsences(),
-                Duration.ofMillis(reply.getHeldAbsentMs()),
-                reply.getObserversList().stream()
-                        .map(each ->
-                                observer(each.getName(), each.getState(), each.getHeardMs(), each.getRoundTripUs()))
-                        .toList(),
-                reply.getChangesList().stream()
-                        .map(each -> new Change(Instant.ofEpochMilli(each.getTimeMs()), each.getKind()))
-                        .toList(),
-                reply.getBrokenLinksList().stream()
-                        .map(each -> new BrokenLink(each.getOne(), each.getOther()))
-                        .toList(),
-                List.copyOf(reply.getFlappingMembersList()));
     }
 
     /// @param heardMillis since 1970; 0 if never

@@ -4,16 +4,11 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.proto.client.v2.DoctorReply;
-import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts a [DoctorReport] to the client protocol and back.
+/// Encodes a [DoctorReport].
 @NullMarked
 public final class DoctorMapper {
-
-    /// The longest time for which a node waits for the answers of the members.
-    public static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private DoctorMapper() {}
 
@@ -29,18 +24,6 @@ public final class DoctorMapper {
                     .setRemedy(each.remedy());
         }
         return reply.build();
-    }
-
-    public static DoctorReport fromProtobuf(DoctorReply reply) {
-        List<Finding> findings = reply.getFindingsList().stream()
-                .map(each -> new Finding(
-                        severity(each.getSeverity()),
-                        each.getKind(),
-                        each.getMember(),
-                        each.getMessage(),
-                        each.getRemedy()))
-                .toList();
-        return new DoctorReport(findings, reply.getMembers(), reply.getAnswered());
     }
 
     /// A severity of a later release must not count as harmless.

@@ -5,15 +5,12 @@ import dev.rumor.client.MemberFault;
 import dev.rumor.proto.client.v2.FaultReport;
 import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.KeyUsage;
-import dev.rumor.proto.client.v2.StatusReply;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts [Health] to protobuf, and back.
+/// Encodes [Health].
 @NullMarked
 public final class HealthMapper {
 
@@ -28,22 +25,6 @@ public final class HealthMapper {
         return report.build();
     }
 
-    /// Empty for a daemon of release 0.2.
-    public static Optional<Health> fromProtobuf(StatusReply reply) {
-        if (!reply.hasHealth()) {
-            return Optional.empty();
-        }
-        HealthReport report = reply.getHealth();
-        return Optional.of(new Health(
-                report.getSynchronised(),
-                report.hasOutOfContactMs()
-                        ? Optional.of(Duration.ofMillis(report.getOutOfContactMs()))
-                        : Optional.empty(),
-                durations(report.getClockOffsetsMsMap()),
-                durations(report.getAbsentForMsMap()),
-                fromProtobuf(report.getKeys())));
-    }
-
     public static FaultReport toProtobuf(MemberFault fault) {
         FaultReport.Builder report = FaultReport.newBuilder()
                 .setMember(fault.member())
@@ -51,16 +32,6 @@ public final class HealthMapper {
                 .setTooSmall(fault.tooSmall());
         fault.behind().ifPresent(time -> report.setBehindMs(time.toMillis()));
         return report.build();
-    }
-
-    public static List<MemberFault> faults(StatusReply reply) {
-        return reply.getFaultsList().stream()
-                .map(each -> new MemberFault(
-                        each.getMember(),
-                        each.getDisk(),
-                        each.getTooSmall(),
-                        each.hasBehindMs() ? Optional.of(Duration.ofMillis(each.getBehindMs())) : Optional.empty()))
-                .toList();
     }
 
     /// @param millis by the name of the member
@@ -81,17 +52,5 @@ public final class HealthMapper {
                 .setLimitedBy(keys.limitedBy())
                 .setProblem(keys.problem())
                 .build();
-    }
-
-    private static Health.Keys fromProtobuf(KeyUsage keys) {
-        return new Health.Keys(
-                keys.getCount(),
-                keys.getMaxCount(),
-                keys.getBytes(),
-                keys.getMaxBytes(),
-                keys.getMemory(),
-                keys.getCapacity(),
-                keys.getLimitedBy(),
-                keys.getProblem());
     }
 }

@@ -1,11 +1,9 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.client.Author;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
-import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
@@ -15,34 +13,18 @@ import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.HistoryWrite;
-import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.RevertProgressReply;
 import dev.rumor.proto.client.v2.RevertReply;
 import dev.rumor.proto.client.v2.RevertRequest;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts the requests and replies about earlier values to protobuf and back.
+/// Decodes the requests about earlier values, and encodes their replies.
 @NullMarked
 public final class HistoryMapper {
 
-    /// The longest user name that a connection can state.
-    public static final int MAX_USER_CHARACTERS = 256;
-
     private HistoryMapper() {}
-
-    public static HistoryRequest toProtobuf(HistoryQuery query, HistoryFilter filter) {
-        return HistoryRequest.newBuilder()
-                .setKey(query.key())
-                .setPrefix(query.isPrefix())
-                .setLimit(query.limit())
-                .setPage(query.page())
-                .setSinceMs(filter.since().toEpochMilli())
-                .setAuthor(filter.author().orElse(""))
-                .build();
-    }
 
     public static HistoryQuery fromProtobuf(HistoryRequest request) {
         return new HistoryQuery(request.getKey(), request.getPrefix(), request.getLimit(), request.getPage());
@@ -71,40 +53,6 @@ public final class HistoryMapper {
         return reply.build();
     }
 
-    public static HistoryPage fromProtobuf(HistoryReply reply) {
-        return new HistoryPage(
-                reply.getWritesList().stream().map(HistoryMapper::entry).toList(),
-                reply.getNext(),
-                time(reply.hasBeginsMs(), reply.getBeginsMs()));
-    }
-
-    private static HistoryEntry entry(HistoryWrite write) {
-        Author author = new Author(write.getAuthor(), write.getAuthorVerified());
-        return new HistoryEntry(
-                ProtobufMapper.fromProtobuf(write.getValue()),
-                KeyAttributes.NONE
-                        .withFlags(write.getFlags())
-                        .withRevert(write.getRevert())
-                        .withLate(write.getLate()),
-                write.hasAuthor() ? Optional.of(author) : Optional.empty(),
-                write.getMessage(),
-                write.getFollowsGap(),
-                write.getLost());
-    }
-
-    public static RevertRequest.Builder toProtobuf(Revert revert, String message, Wait wait) {
-        RevertRequest.Builder request = RevertRequest.newBuilder()
-                .setKey(revert.key())
-                .setPrefix(revert.isPrefix())
-                .setId(text(revert.id()))
-                .setPlan(revert.plan())
-                .setMessage(message);
-        revert.time().ifPresent(time -> request.setTimeMs(time.toEpochMilli()));
-        return wait.isLocal()
-                ? request
-                : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
-    }
-
     /// @throws IllegalArgumentException if the id is invalid; the message is for users
     public static Revert fromProtobuf(RevertRequest request) {
         Optional<Instant> time = time(request.hasTimeMs(), request.getTimeMs());
@@ -131,36 +79,12 @@ public final class HistoryMapper {
         return reply.build();
     }
 
-    public static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
-        List<RevertPlan.Step> steps = reply.getStepsList().stream()
-                .map(step -> new RevertPlan.Step(step.getKey(), id(step.getCurrent()), id(step.getRestored())))
-                .toList();
-        return new RevertReport(
-                new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getDeletions(), reply.getRecords()),
-                new RevertReport.Skipped(
-                        reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed()),
-                reply.hasWritten()
-                        ? Optional.of(ProtobufMapper.fromProtobuf(reply.getWritten(), wait))
-                        : Optional.empty());
-    }
-
     public static RevertProgressReply toProtobuf(RevertProgress step) {
         return RevertProgressReply.newBuilder()
                 .setWritten(step.isWritten())
                 .setKeys(step.keys())
                 .setValueBytes(step.bytes())
                 .build();
-    }
-
-    public static RevertProgress fromProtobuf(RevertProgressReply reply) {
-        return new RevertProgress(reply.getWritten(), reply.getKeys(), reply.getValueBytes());
-    }
-
-    public static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
-        PurgeRequest.Builder request = PurgeRequest.newBuilder().setKey(key).setMessage(message);
-        return wait.isLocal()
-                ? request
-                : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
     }
 
     private static Optional<Instant> time(boolean isPresent, long millis) {

@@ -4,6 +4,7 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.wire.CursorTracker;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
     /// cursors together can be large.
     public Stream<ReadEvent> events() {
         CursorTracker position = new CursorTracker(startCursor);
-        return steps().map(each -> position.pass(each, false));
+        return steps().map(each -> pass(position, each, false));
     }
 
     /// The records and the gap, each with a suffix instead of its cursor.
@@ -35,5 +36,13 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
                         .map(each -> new ReadEvent.Gap(
                                 each,
                                 CursorTracker.STEP + new RecordId(each.first().origin(), each.last()))));
+    }
+
+    /// Returns an event of [#steps] with the result of [CursorTracker#pass].
+    public static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
+        String cursor = position.pass(step.cursor(), allowsSuffix);
+        return step instanceof ReadEvent.Received received
+                ? new ReadEvent.Received(received.record(), cursor)
+                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), cursor);
     }
 }

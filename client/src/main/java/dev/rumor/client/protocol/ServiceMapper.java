@@ -2,10 +2,9 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
-import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.wire.OlderServices;
 import dev.rumor.proto.client.v2.AddressSpec;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
@@ -20,39 +19,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts a [ServiceChange] to the messages of client.proto, and back.
+/// Decodes a [ServiceChange], and encodes the definition of an instance.
 @NullMarked
 public final class ServiceMapper {
 
-    /// The protocol has no field for a script, and the node answers its other front ends in the same words.
-    public static final String NO_SCRIPTS = "a request cannot register a script check: put it into a file in"
-            + " --services-dir, and start the daemon with --check-scripts";
-
     private ServiceMapper() {}
-
-    public static ServiceRequest toProtobuf(ServiceChange change) {
-        ServiceRequest.Builder request = ServiceRequest.newBuilder();
-        if (change instanceof ServiceChange.Register register) {
-            request.setRegister(toProtobuf(register.service()));
-        } else if (change instanceof ServiceChange.Deregister deregister) {
-            request.setDeregister(deregister.id());
-        } else if (change instanceof ServiceChange.AddCheck add) {
-            request.setAddCheck(toProtobuf(add.check()));
-        } else if (change instanceof ServiceChange.RemoveCheck remove) {
-            request.setRemoveCheck(remove.id());
-        } else if (change instanceof ServiceChange.UpdateCheck update) {
-            request.setUpdateCheck(CheckUpdate.newBuilder()
-                    .setId(update.id())
-                    .setStatus(update.status().label())
-                    .setOutput(update.output()));
-        } else if (change instanceof ServiceChange.Maintenance maintenance) {
-            request.setMaintenance(MaintenanceChange.newBuilder()
-                    .setId(maintenance.id())
-                    .setEnabled(maintenance.isEnabled())
-                    .setReason(maintenance.reason()));
-        }
-        return request.build();
-    }
 
     /// @throws IllegalArgumentException with a sentence for the user, if the request is invalid
     public static ServiceChange fromProtobuf(ServiceRequest request) {
@@ -72,9 +43,9 @@ public final class ServiceMapper {
         };
     }
 
+    /// For the catalogue, which has no definitions of checks.
     static ServiceSpec toProtobuf(ServiceDefinition service) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
         service.taggedAddresses()
                 .forEach((name, each) -> spec.putTaggedAddresses(
                         name,
@@ -86,8 +57,8 @@ public final class ServiceMapper {
                 .setId(service.id())
                 .setAddress(service.address())
                 .setPort(service.port())
-                .addAllTags(OlderServices.firstTags(service))
-                .addAllMoreTags(OlderServices.moreTags(service))
+                .addAllTags(OlderServices.firstTags(service.tags()))
+                .addAllMoreTags(OlderServices.moreTags(service.tags()))
                 .putAllMeta(service.meta())
                 .setWeight(service.weight())
                 .setWarningWeight(service.warningWeight())
@@ -111,38 +82,6 @@ public final class ServiceMapper {
                 .withChecks(spec.getChecksList().stream()
                         .map(ServiceMapper::fromProtobuf)
                         .toList());
-    }
-
-    private static CheckSpec toProtobuf(CheckDefinition check) {
-        CheckSpec.Builder spec = switch (check.kind()) {
-            case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
-            case TCP -> CheckSpec.newBuilder().setTcp(check.target());
-            case GRPC -> CheckSpec.newBuilder().setGrpc(check.target());
-            case SCRIPT -> throw RumorException.of(ErrorCode.INVALID, NO_SCRIPTS);
-            case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
-        };
-        check.headers().forEach((name, values) -> {
-            values.forEach(
-                    value -> spec.addHeaders(Header.newBuilder().setName(name).setValue(value)));
-        });
-        return spec.setId(check.id())
-                .setName(check.name())
-                .setServiceId(check.serviceId())
-                .setNotes(check.notes())
-                .setIntervalMs(check.interval().toMillis())
-                .setTimeoutMs(check.timeout().toMillis())
-                .setInitialStatus(check.initialStatus().label())
-                .setDeregisterAfterMs(check.deregisterAfter().toMillis())
-                .setMethod(check.method())
-                .setBody(check.body())
-                .setSkipVerify(check.skipVerify())
-                .setTls(check.usesTls())
-                .setTlsServerName(check.tlsServerName())
-                .setFollowRedirects(check.followsRedirects())
-                .setSuccessesBeforePassing(check.successesBeforePassing())
-                .setFailuresBeforeWarning(check.failuresBeforeWarning())
-                .setFailuresBeforeCritical(check.failuresBeforeCritical())
-                .build();
     }
 
     private static CheckDefinition fromProtobuf(CheckSpec spec) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.protocol;
 
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.proto.client.v2.UsageReply;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class UsageMapper {
         return reply.getHostsList().stream()
                 .map(host -> new KeyUsage.Host(
                         host.getName(),
-                        DeployMapper.parse(host.getState(), KeyUsage.HostState.INCOMPLETE),
+                        Labels.parse(host.getState(), KeyUsage.HostState.INCOMPLETE),
                         host.getClientsList().stream().map(UsageMapper::client).toList(),
                         host.getTruncated()))
                 .toList();
@@ -61,17 +62,17 @@ public final class UsageMapper {
                 client.getName(),
                 client.getKey(),
                 client.getPrefix(),
-                DeployMapper.parse(client.getKind(), KeyUsage.Kind.READ),
+                Labels.parse(client.getKind(), KeyUsage.Kind.READ),
                 Instant.ofEpochMilli(client.getLastReadMs()),
                 client.getWrite(),
-                DeployMapper.parse(client.getReceived(), KeyUsage.Received.UNKNOWN),
+                Labels.parse(client.getReceived(), KeyUsage.Received.UNKNOWN),
                 client.hasCommand() ? Optional.of(command(client.getCommand())) : Optional.empty());
     }
 
     private static KeyUsage.Command command(UsageReply.Command command) {
         return new KeyUsage.Command(
                 command.getProgram(),
-                DeployMapper.parse(command.getState(), KeyUsage.CommandState.PENDING),
+                Labels.parse(command.getState(), KeyUsage.CommandState.PENDING),
                 command.getReason(),
                 command.getOutput(),
                 command.getOutputHidden());

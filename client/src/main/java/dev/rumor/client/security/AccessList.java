@@ -1,6 +1,5 @@
 package dev.rumor.client.security;
 
-import dev.rumor.client.AccessEntry;
 import dev.rumor.proto.client.v2.AccessReply;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,58 +19,88 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
     /// No key starts with this character.
     public static final String CERTIFICATES = "~";
 
+    public static final String CERTIFICATE = "certificate";
+    public static final String GRANT = "grant";
+    public static final String FILE = "file";
+    public static final String ACTIVE = "active";
+    public static final String EXPIRED = "expired";
+    public static final String REVOKED = "revoked";
+
     private static final int PAGE_BYTES = 512 << 10;
 
     /// @param isOutdated whether the statement has a former admin or a former id of the cluster
-    public record Row(String subject, AccessEntry entry, Optional<AccessStatement> statement, boolean isOutdated) {
+    public record Row(
+            String subject,
+            String name,
+            String rights,
+            String state,
+            Optional<String> signer,
+            Optional<AccessStatement> statement,
+            boolean isOutdated) {
 
-        /// The entry shows the content of the statement, because an admin confirms the one and signs the other.
+        /// The row shows the content of the statement, because an admin confirms the one and signs the other.
         public static Row of(AccessStatement statement, String state, String signer, boolean isOutdated) {
-            AccessEntry entry = new AccessEntry(
+            return new Row(
+                    statement.subject(),
                     statement.name(),
-                    AccessStatement.idOf(statement.subject()),
-                    statement.isOfFile() ? AccessEntry.FILE : AccessEntry.GRANT,
                     statement.rightsText(),
-                    statement.isRevocation() ? AccessEntry.REVOKED : state,
+                    statement.isRevocation() ? REVOKED : state,
                     Optional.of(signer),
-                    Optional.of(statement.time()),
-                    statement.expires());
-            return new Row(statement.subject(), entry, Optional.of(statement), isOutdated);
+                    Optional.of(statement),
+                    isOutdated);
         }
 
         /// @param subject the key of a token, or [#CERTIFICATES] and the name
         public static Row ofFile(String subject, String name, String rights) {
-            String id = subject.startsWith(CERTIFICATES) ? AccessEntry.CERTIFICATE : AccessStatement.idOf(subject);
-            AccessEntry entry = new AccessEntry(
-                    name,
-                    id,
-                    AccessEntry.FILE,
-                    rights,
-                    AccessEntry.ACTIVE,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
-            return new Row(subject, entry, Optional.empty(), false);
+            return new Row(subject, name, rights, ACTIVE, Optional.empty(), Optional.empty(), false);
+        }
+
+        public String id() {
+            boolean isName = statement.isEmpty() && subject.startsWith(CERTIFICATES);
+            return isName ? CERTIFICATE : AccessStatement.idOf(subject);
+        }
+
+        public Optional<Instant> time() {
+            return statement.map(AccessStatement::time);
+        }
+
+        private <T> T toEntry(EntryConstructor<T> entry) {
+            String source = statement.isEmpty() || statement.get().isOfFile() ? FILE : GRANT;
+            Optional<Instant> expires = statement.flatMap(AccessStatement::expires);
+            return entry.create(name, id(), source, rights, state, signer, time(), expires);
         }
 
         /// An orphaned grant counts too, because a new signature makes it active.
         public boolean isCurrentToken() {
-            return !is(AccessEntry.REVOKED)
-                    && !is(AccessEntry.EXPIRED)
-                    && !entry.id().equals(AccessEntry.CERTIFICATE);
+            return !is(REVOKED)
+                    && !is(EXPIRED)
+                    && !id().equals(CERTIFICATE);
         }
 
         public boolean is(String state) {
-            return entry.state().equals(state);
+            return this.state.equals(state);
         }
     }
 
+    /// Creates the public form of a row.
+    public interface EntryConstructor<T> {
+        T create(
+                String name,
+                String id,
+                String source,
+                String rights,
+                String state,
+                Optional<String> signer,
+                Optional<Instant> time,
+                Optional<Instant> expires);
+    }
+
     /// Sorted by name, and then by time.
-    public static List<AccessEntry> entries(List<Row> rows) {
+    public static <T> List<T> entries(List<Row> rows, EntryConstructor<T> entry) {
         return rows.stream()
-                .map(Row::entry)
-                .sorted(Comparator.comparing(AccessEntry::name)
+                .sorted(Comparator.comparing(Row::name)
                         .thenComparing(each -> each.time().orElse(Instant.MAX)))
+                .map(each -> each.toEntry(entry))
                 .toList();
     }
 
@@ -95,15 +124,14 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
     }
 
     private static AccessReply.Row encode(Row row) {
-        AccessEntry entry = row.entry();
         AccessReply.Row.Builder encoded = AccessReply.Row.newBuilder().setSubject(row.subject());
         row.statement()
                 .ifPresentOrElse(
                         statement -> encoded.setStatement(statement.encoded())
-                                .setState(entry.state())
-                                .setSigner(entry.signer().orElse(""))
+                                .setState(row.state())
+                                .setSigner(row.signer().orElse(""))
                                 .setOutdated(row.isOutdated()),
-                        () -> encoded.setName(entry.name()).setRights(entry.rights()));
+                        () -> encoded.setName(row.name()).setRights(row.rights()));
         return encoded.build();
     }
 

@@ -1,8 +1,5 @@
 package dev.rumor.client.security;
 
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyEvent;
-import dev.rumor.client.protocol.KeyBatch;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -180,9 +177,8 @@ public record Rights(String name, List<Rule> rules) {
     }
 
     /// A change with a condition also needs the right `get`, because its result depends on the current value.
-    public Optional<String> changeDenial(KeyChange change) {
-        return denial(Action.SET, change.key())
-                .or(() -> change.expected().flatMap(expected -> denial(Action.GET, change.key())));
+    public Optional<String> changeDenial(String key, boolean hasCondition) {
+        return denial(Action.SET, key).or(() -> hasCondition ? denial(Action.GET, key) : Optional.empty());
     }
 
     /// The rights `set` and `get` together allow a deployment too. It compares and returns the current values.
@@ -194,26 +190,5 @@ public record Rights(String name, List<Rule> rules) {
 
     public boolean mayRead(String topic) {
         return allows(Action.READ, topic);
-    }
-
-    /// Removes the events of keys that the client may not get.
-    public KeyBatch filter(KeyBatch batch) {
-        return allows(Action.GET, "")
-                ? batch
-                : new KeyBatch(
-                        batch.events().stream().filter(this::maySee).toList(),
-                        batch.isLast(),
-                        batch.attributes(),
-                        batch.scope());
-    }
-
-    private boolean maySee(KeyEvent event) {
-        if (event instanceof KeyEvent.Changed changed) {
-            return allows(Action.GET, changed.value().key());
-        }
-        if (event instanceof KeyEvent.Conflict conflict) {
-            return allows(Action.GET, conflict.winner().key());
-        }
-        return event instanceof KeyEvent.Live || event instanceof KeyEvent.Reset;
     }
 }

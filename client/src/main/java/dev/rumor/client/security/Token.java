@@ -1,6 +1,6 @@
 package dev.rumor.client.security;
 
-import dev.rumor.client.Address;
+import dev.rumor.client.text.HostAndPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -60,10 +60,10 @@ public final class Token {
     private final String name;
     private final byte[] seed;
     private final Trust trust;
-    private final Optional<Address> node;
+    private final Optional<HostAndPort> node;
     private final Optional<Path> file;
 
-    private Token(String name, byte[] seed, Trust trust, Optional<Address> node, Optional<Path> file) {
+    private Token(String name, byte[] seed, Trust trust, Optional<HostAndPort> node, Optional<Path> file) {
         this.name = name;
         this.seed = seed;
         this.trust = trust;
@@ -87,7 +87,7 @@ public final class Token {
                     Rights.parseName(value(lines, "name")),
                     Encoding.parseKey(value(lines, "key")),
                     new Trust(values(lines, "server").toList(), authorities, value(lines, "cluster")),
-                    values(lines, "node").findFirst().map(Address::parse),
+                    values(lines, "node").findFirst().map(HostAndPort::parse),
                     Optional.of(file));
         } catch (IllegalArgumentException | CertificateException invalid) {
             String cause = Stream.of("name", "key")
@@ -130,8 +130,8 @@ public final class Token {
         return new Token(name, seed, other, node, Optional.empty());
     }
 
-    public Token withNode(Address address) {
-        return new Token(name, seed, trust, Optional.of(address), Optional.empty());
+    public Token withNode(String host, int port) {
+        return new Token(name, seed, trust, Optional.of(new HostAndPort(host, port)), Optional.empty());
     }
 
     public String name() {
@@ -143,7 +143,7 @@ public final class Token {
     }
 
     /// The address of the node if this is its local token.
-    public Optional<Address> node() {
+    public Optional<HostAndPort> node() {
         return node;
     }
 

@@ -1,48 +1,14 @@
 package dev.rumor.client.text;
 
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.SerializableString;
-import tools.jackson.core.io.CharacterEscapes;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonWriteFeature;
 
 /// A JSON object for output. Its fields keep the order in which they were added.
 ///
-/// This class needs Jackson, which is optional for users of the library. Only the commands and the daemon may use it.
+/// Released signatures of `Release01Client` name this class, so it is part of the library and cannot use Jackson.
 public final class JsonObject {
-
-    private static final JsonFactory JSON = JsonStreams.builder()
-            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
-            .characterEscapes(new Escapes())
-            .build();
-
-    /// All releases write backspace and form feed as numbers. Jackson would write `\b` and `\f`.
-    private static final class Escapes extends CharacterEscapes {
-        private static final long serialVersionUID = 1;
-
-        private final int[] codes = standardAsciiEscapesForJSON();
-
-        private Escapes() {
-            codes['\b'] = ESCAPE_STANDARD;
-            codes['\f'] = ESCAPE_STANDARD;
-        }
-
-        @Override
-        public int[] getEscapeCodesForAscii() {
-            return codes;
-        }
-
-        @Override
-        public SerializableString getEscapeSequence(int character) {
-            return null;
-        }
-    }
 
     record Field(String name, Object value) {}
 
@@ -69,29 +35,59 @@ public final class JsonObject {
     }
 
     private static String text(Object value) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-            write(json, value);
-        }
-        return text.toString();
+        StringBuilder json = new StringBuilder();
+        write(json, value);
+        return json.toString();
     }
 
-    private static void write(JsonGenerator json, Object value) {
-        if (value instanceof JsonObject object) {
-            json.writeStartObject();
+    private static void write(StringBuilder json, Object value) {
+        String separator = "";
+        if (value instanceof String text) {
+            quote(json, text);
+        } else if (value == null || value instanceof Number || value instanceof Boolean) {
+            json.append(value);
+        } else if (value instanceof JsonObject object) {
+            json.append('{');
             for (Field field : object.fields) {
-                json.writeName(field.name);
-                write(json, field.value);
+                quote(json.append(separator), field.name);
+                write(json.append(':'), field.value);
+                separator = ",";
             }
-            json.writeEndObject();
+            json.append('}');
         } else if (value instanceof Collection<?> values) {
-            json.writeStartArray();
+            json.append('[');
             for (Object each : values) {
-                write(json, each);
+                write(json.append(separator), each);
+                separator = ",";
             }
-            json.writeEndArray();
+            json.append(']');
         } else {
-            JsonStreams.writeScalar(json, value);
+            throw new IllegalStateException(
+                    "not a JSON value: " + value.getClass().getName());
         }
+    }
+
+    private static void quote(StringBuilder json, String text) {
+        json.append('"');
+        int start = 0;
+        for (int k = 0; k < text.length(); k++) {
+            char each = text.charAt(k);
+            if (each < ' ' || each == '"' || each == '\\') {
+                json.append(text.substring(start, k)).append('\\').append(escape(each));
+                start = k + 1;
+            }
+        }
+        json.append(text.substring(start)).append('"');
+    }
+
+    /// All releases write backspace and form feed as numbers.
+    private static String escape(char character) {
+        return switch (character) {
+            case '"', '\\' -> String.valueOf(character);
+            case '\n' -> "n";
+            case '\r' -> "r";
+            case '\t' -> "t";
+            default -> "u" + HexFormat.of().toHexDigits(character);
+        };
     }
 }

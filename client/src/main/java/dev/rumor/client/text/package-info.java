@@ -1,4 +1,4 @@
-/// Formats values for users: JSON, sizes and times, and text that is safe to print on a terminal.
+/// Parses and formats text for users: sizes, times, patterns and JSON objects. It needs no public type.
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.client.text;

@@ -8,6 +8,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.proto.client.v2.BackupEnd;
 import dev.rumor.proto.client.v2.BackupReply;
 import dev.rumor.proto.client.v2.BroadcastReply;

@@ -8,17 +8,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceWatch;
+import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.client.protocol.ServiceMapper;
-import dev.rumor.client.text.ServiceJson;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ class ServiceCommandsTest {
                 .withWarningWeight(0)
                 .withTagOverride(true)
                 .withChecks(List.of(check, CheckDefinition.tcp(":1"), CheckDefinition.ttl(TIME))));
-        assertThat(ServiceMapper.fromProtobuf(ServiceMapper.toProtobuf(change))).isEqualTo(change);
+        assertThat(ServiceMapper.fromProtobuf(ClientSide.encode(change))).isEqualTo(change);
     }
 
     @ParameterizedTest

@@ -53,7 +53,7 @@ class TokenCommandTest {
         Address standard = Address.parse("127.0.0.1");
         Address node = Address.parse("10.0.0.2");
         Path data = Files.createDirectories(directory.resolve("rumor/default/n1"));
-        Token token = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node);
+        Token token = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node.host(), node.port());
         Files.writeString(data.resolve(Token.LOCAL_FILE), token.encode());
         assertThat(LocalTokens.find(Map.of("XDG_STATE_HOME", directory.toString())))
                 .extracting(Token::id)

@@ -2,10 +2,10 @@ package dev.rumor.access;
 
 import static dev.rumor.wire.questions.AccessCodec.BUCKETS;
 
-import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.security.NodeKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -61,7 +61,7 @@ public interface Session {
     Session stable();
 
     /// A session of the same client whose readers and watchers get suffixes instead of long cursors, so that a batch
-    /// takes no time for each origin. See [dev.rumor.client.protocol.CursorTracker].
+    /// takes no time for each origin. See [dev.rumor.client.wire.CursorTracker].
     Session withCursorSuffixes();
 
     /// Returns the values of one moment, sorted by key, like [#get]. The iterator finds each value when the caller

@@ -1,7 +1,7 @@
 package dev.rumor.backup;
 
 import dev.rumor.client.BackupSummary;
-import dev.rumor.client.cli.BackupContent;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;

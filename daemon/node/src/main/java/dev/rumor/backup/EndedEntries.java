@@ -1,8 +1,8 @@
 package dev.rumor.backup;
 
 import dev.rumor.client.BackupSummary;
-import dev.rumor.client.cli.BackupContent;
 import dev.rumor.client.security.AccessStatement;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.rollout.RolloutEnd;

@@ -3,7 +3,7 @@ package dev.rumor.backup;
 import dev.rumor.access.StatementFile;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.BackupContent;
+import dev.rumor.client.shared.BackupContent;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;

@@ -2,7 +2,7 @@ package dev.rumor.history;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.net.Loops;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.history.HistoryRecorder;

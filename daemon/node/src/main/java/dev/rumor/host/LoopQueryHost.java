@@ -1,6 +1,6 @@
 package dev.rumor.host;
 
-import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.links.KnownMembers;

@@ -9,7 +9,7 @@ import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Rights;
-import dev.rumor.client.text.ReaderText;
+import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.version.ClusterVersion;

@@ -4,7 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyUsage;
-import dev.rumor.client.text.ReaderText;
+import dev.rumor.client.shared.ReaderText;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.rollout.Manifests;
 import dev.rumor.state.rollout.RolloutRequest;

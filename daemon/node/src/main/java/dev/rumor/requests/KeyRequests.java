@@ -15,11 +15,11 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.history.Authorship;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
@@ -411,7 +411,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         Rights rights = client.rights();
         for (int k = 0; k < changes.size(); k++) {
             Checks.key(changes.get(k).key(), k);
-            Checks.allow(rights.changeDenial(changes.get(k)), k);
+            Checks.allow(rights.changeDenial(changes.get(k).key(), changes.get(k).expected().isPresent()), k);
         }
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         Runnable write = () -> {

@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.Principal;
+import dev.rumor.client.KeyEvent;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.watch.KeyWatcher;
@@ -44,7 +45,7 @@ final class PermittedKeys implements Batches<KeyBatch> {
     public void next(Consumer<KeyBatch> receiver) {
         watcher.next(batch -> {
             if (isPermitted()) {
-                receiver.accept(rights.filter(batch));
+                receiver.accept(filter(batch));
             } else {
                 close();
                 receiver.accept(new KeyBatch(List.of(), true));
@@ -62,5 +63,26 @@ final class PermittedKeys implements Batches<KeyBatch> {
     public void close() {
         onClose.run();
         watcher.close();
+    }
+
+    /// Removes the events of keys that the client may not get.
+    private KeyBatch filter(KeyBatch batch) {
+        return rights.allows(Rights.Action.GET, "")
+                ? batch
+                : new KeyBatch(
+                        batch.events().stream().filter(this::maySee).toList(),
+                        batch.isLast(),
+                        batch.attributes(),
+                        batch.scope());
+    }
+
+    private boolean maySee(KeyEvent event) {
+        if (event instanceof KeyEvent.Changed changed) {
+            return rights.allows(Rights.Action.GET, changed.value().key());
+        }
+        if (event instanceof KeyEvent.Conflict conflict) {
+            return rights.allows(Rights.Action.GET, conflict.winner().key());
+        }
+        return event instanceof KeyEvent.Live || event instanceof KeyEvent.Reset;
     }
 }

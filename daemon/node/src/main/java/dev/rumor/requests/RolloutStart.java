@@ -67,7 +67,8 @@ final class RolloutStart {
 
     /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
     void start(Answer<RolloutReport> answer) {
-        check(rights()::changeDenial);
+        Rights rights = rights();
+        check(change -> rights.changeDenial(change.key(), change.expected().isPresent()));
         requests.whenReady(answer, () -> {
             if (!plan.services().isEmpty()) {
                 requireVersion("a rollout with services");

@@ -12,8 +12,8 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
-import dev.rumor.client.protocol.OlderServices;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.wire.OlderServices;
 import dev.rumor.history.RequestChanges;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
@@ -46,7 +46,7 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
 
     /// A member of release 0.3 would answer with a part of the tags, and a proxy would apply a part of its rules.
     private CompletableFuture<?> checkVersion(ServiceDefinition service) {
-        if (OlderServices.moreTags(service).isEmpty()) {
+        if (OlderServices.moreTags(service.tags()).isEmpty()) {
             return CompletableFuture.allOf();
         }
         String feature = "an instance with " + OlderServices.MORE_TAGS;
@@ -61,7 +61,7 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
 
     /// The record of the instance cannot do this for a lone node, because service files write the same one at 0.3.
     private CompletableFuture<Void> raiseVersion(ServiceDefinition service) {
-        if (OlderServices.moreTags(service).isEmpty()) {
+        if (OlderServices.moreTags(service.tags()).isEmpty()) {
             return CompletableFuture.allOf();
         }
         Answer<Boolean> answer = new Answer<>(parts.node());

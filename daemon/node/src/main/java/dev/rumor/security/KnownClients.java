@@ -142,8 +142,8 @@ public final class KnownClients {
         }
         fileRows().stream()
                 .filter(each -> name.isEmpty()
-                        || name.equals(each.entry().name())
-                        || name.equals(each.entry().id()))
+                        || name.equals(each.name())
+                        || name.equals(each.id()))
                 .forEach(each -> rows.put(each.subject(), each));
         return List.copyOf(rows.values());
     }
@@ -167,7 +167,7 @@ public final class KnownClients {
     public SortedMap<String, Boolean> writers() {
         SortedMap<String, Boolean> writers = new TreeMap<>();
         for (Row row : fileRows()) {
-            String name = row.entry().name();
+            String name = row.name();
             String rights = file.ofName(name).orElseThrow().rules().stream()
                     .filter(rule -> WRITING.contains(rule.action()))
                     .map(rule ->
@@ -177,7 +177,7 @@ public final class KnownClients {
                     .collect(Collectors.joining(" "));
             if (!rights.isEmpty()) {
                 writers.put(
-                        name + " (" + row.entry().id() + ") has " + brief(rights),
+                        name + " (" + row.id() + ") has " + brief(rights),
                         file.isLocal(name) || file.isLocal(row.subject()));
             }
         }

@@ -178,7 +178,7 @@ public final class NodeSecurity implements Authenticator {
     ///
     /// @param address the address at which programs on this host reach the node
     public void saveLocalToken(Address address) throws IOException {
-        String text = localToken.withNode(address).encode();
+        String text = localToken.withNode(address.host(), address.port()).encode();
         if (options.dataDir().isPresent()
                 && !savedLocalToken().map(Token::encode).equals(Optional.of(text))) {
             PrivateFiles.write(options.dataDir().get().resolve(Token.LOCAL_FILE), text);

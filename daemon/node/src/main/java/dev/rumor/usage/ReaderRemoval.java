@@ -2,7 +2,7 @@ package dev.rumor.usage;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.text.ReaderText;
+import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.Callback;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.wire.frame.MalformedException;

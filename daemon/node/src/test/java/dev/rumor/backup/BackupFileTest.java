@@ -9,7 +9,7 @@ import dev.rumor.backup.BackupFormat.Write;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.protocol.BackupPart;
-import dev.rumor.client.protocol.Sha256;
+import dev.rumor.client.wire.Sha256;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Encoder;

@@ -94,7 +94,7 @@ class LocalSocketTest extends SecuredNodes {
     @Test
     void aNamedTokenAndAnAmbiguousPortUseTls() throws IOException {
         start("data");
-        Token other = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node.address());
+        Token other = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node.address().host(), node.address().port());
 
         assertThat(logOfChange(connect(node, Credentials.token(token.file().orElseThrow()))))
                 .contains("127.0.0.1:");
@@ -106,7 +106,7 @@ class LocalSocketTest extends SecuredNodes {
     void theSocketServesOnlyTheAddressInItsToken() throws IOException {
         start("data");
         Address other = new Address("127.0.0.2", node.address().port());
-        token = Token.read(write("data/local.token", token.withNode(other).encode()));
+        token = Token.read(write("data/local.token", token.withNode(other.host(), other.port()).encode()));
 
         assertThat(logOfChange(connect(node, local()))).contains("127.0.0.1:");
     }

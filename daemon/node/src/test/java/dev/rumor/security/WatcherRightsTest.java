@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.DoctorReport;
@@ -133,7 +134,7 @@ class WatcherRightsTest extends SecuredNodes {
                 new KeyBatch(List.of(new KeyEvent.Reset()), false, Map.of(), new KeyBatch.Scope(List.of("a"), true));
 
         assertThat(ProtobufMapper.toProtobuf(batch).getReset()).isFalse();
-        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(batch)))
+        assertThat(ClientSide.decode(ProtobufMapper.toProtobuf(batch)))
                 .isEqualTo(batch);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.wire.clients.RequestRoundTrip;
@@ -61,7 +61,7 @@ class WireFuzzTest {
         String text = new String(cursor, StandardCharsets.UTF_8);
         try {
             // The tracker adds a valid checksum.
-            Map<Origin, Long> numbers = codec.decode(new CursorTracker(text).advance(new RecordId("n1~000007", 7)));
+            Map<Origin, Long> numbers = codec.decode(new CursorTracker(text).advance(new RecordId("n1~000007", 7).toString()));
             assertThat(codec.decode(codec.encode(numbers))).isEqualTo(numbers);
         } catch (MalformedException invalid) {
             assertThat(invalid.getMessage()).isNotBlank();

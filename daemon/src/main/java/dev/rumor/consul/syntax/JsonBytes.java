@@ -1,7 +1,7 @@
 package dev.rumor.consul.syntax;
 
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import dev.rumor.consul.index.ContentVersion;
 import dev.rumor.http.HttpError;
 import java.io.ByteArrayOutputStream;

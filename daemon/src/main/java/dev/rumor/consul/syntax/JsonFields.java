@@ -1,6 +1,6 @@
 package dev.rumor.consul.syntax;
 
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;

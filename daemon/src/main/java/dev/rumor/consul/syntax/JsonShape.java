@@ -1,6 +1,6 @@
 package dev.rumor.consul.syntax;
 
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import dev.rumor.http.ApiResponse;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.rumor.http.api;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;

@@ -2,7 +2,7 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.Route;

@@ -8,7 +8,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.List;

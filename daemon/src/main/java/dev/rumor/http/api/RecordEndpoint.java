@@ -6,10 +6,10 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.protocol.RecordBatch;
-import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -133,7 +133,7 @@ final class RecordEndpoint {
                     .sum();
             return new Part(
                     () -> batch.steps()
-                            .map(each -> piece(position.pass(each, usesSuffixes)))
+                            .map(each -> piece(RecordBatch.pass(position, each, usesSuffixes)))
                             .iterator(),
                     bytes,
                     batch.isLast());

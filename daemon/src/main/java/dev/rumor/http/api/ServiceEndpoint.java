@@ -5,7 +5,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Reclaimable;
 import dev.rumor.api.Services;
 import dev.rumor.client.ServiceInstance;
-import dev.rumor.client.text.ServiceJson;
+import dev.rumor.client.json.ServiceJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.StreamedBody;

@@ -2,13 +2,14 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.api.Session;
+import dev.rumor.client.AccessEntry;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.json.AccessJson;
+import dev.rumor.client.json.DiagnosisJson;
+import dev.rumor.client.json.DoctorJson;
+import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.security.AccessList;
-import dev.rumor.client.text.AccessJson;
-import dev.rumor.client.text.DiagnosisJson;
-import dev.rumor.client.text.DoctorJson;
-import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -66,7 +67,9 @@ final class StatusEndpoint {
 
     ApiResponse tokens(ApiRequest request) {
         return ApiResponse.after(
-                sessions.of(request).listAccess("").thenApply(list -> AccessList.entries(list.rows())),
+                sessions.of(request)
+                        .listAccess("")
+                        .thenApply(list -> AccessList.entries(list.rows(), AccessEntry::new)),
                 entries -> JsonArrays.response(entries, AccessJson::entry));
     }
 

@@ -1,7 +1,7 @@
 package dev.rumor.http.api;
 
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.text.UsageJson;
+import dev.rumor.client.json.UsageJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;

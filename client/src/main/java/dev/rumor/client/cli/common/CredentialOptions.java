@@ -85,11 +85,11 @@ public final class CredentialOptions {
         List<Token> local = LocalTokens.find(environment);
         if (local.size() == 1
                 && !environment.getOrDefault(LocalTokens.DATA_DIR_VARIABLE, "").isEmpty()) {
-            return List.of(local.get(0).node().orElse(standard));
+            return List.of(addressOf(local.get(0)).orElse(standard));
         }
         Set<Address> addresses = new LinkedHashSet<>(List.of(standard));
         for (Token each : local) {
-            each.node().filter(node -> node.port() == standard.port()).ifPresent(addresses::add);
+            addressOf(each).filter(node -> node.port() == standard.port()).ifPresent(addresses::add);
         }
         // With several candidates, a command must not reach a node that the user did not mean.
         return addresses.size() == 2 ? List.copyOf(addresses) : List.of(standard);
@@ -99,5 +99,9 @@ public final class CredentialOptions {
     Map<String, String> environment() {
         return Map.of(
                 TOKEN, value(TOKEN), CERTIFICATE, value(CERTIFICATE), KEY, value(KEY), AUTHORITY, value(AUTHORITY));
+    }
+
+    private static Optional<Address> addressOf(Token token) {
+        return token.node().map(node -> new Address(node.host(), node.port()));
     }
 }

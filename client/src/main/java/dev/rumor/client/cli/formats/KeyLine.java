@@ -3,7 +3,7 @@ package dev.rumor.client.cli.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Suggestion;
 import java.time.DateTimeException;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.text.Utf8;
+import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.secrets;
 
-import dev.rumor.client.text.JsonStreams;
+import dev.rumor.client.json.JsonStreams;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.HashMap;

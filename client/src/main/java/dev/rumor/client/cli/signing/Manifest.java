@@ -2,12 +2,12 @@ package dev.rumor.client.cli.signing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Utf8;
+import dev.rumor.client.wire.Sha256;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;

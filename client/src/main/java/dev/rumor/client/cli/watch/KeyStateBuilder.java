@@ -4,7 +4,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
-import dev.rumor.client.text.ServiceJson;
+import dev.rumor.client.json.ServiceJson;
 import dev.rumor.client.text.TerminalText;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.FakeDaemon;
@@ -14,7 +15,6 @@ import dev.rumor.client.RolloutReport.Role;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.protocol.DeployMapper;
-import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
@@ -42,7 +42,7 @@ class RolloutFollowerTest {
         info.getPlanBuilder().addStages("all");
         roles.keySet().forEach(name -> info.addHostsBuilder().setName(name).setState("waiting"));
         return new RolloutReport(
-                RolloutMapper.fromProtobuf(info.build(), List.of(KeyChange.delete("k"))),
+                ClientSide.decode(info.build(), List.of(KeyChange.delete("k"))),
                 Map.of("k", Coverage.UNKNOWN),
                 0,
                 roles,

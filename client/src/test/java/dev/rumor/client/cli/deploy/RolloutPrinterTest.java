@@ -3,6 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutDetails;
@@ -38,7 +39,7 @@ class RolloutPrinterTest {
                     .setState(k < count ? hostState : "soaking")
                     .setReason("a\n\033b");
         }
-        return RolloutMapper.fromProtobuf(info.build(), List.of(KeyChange.delete("k")));
+        return ClientSide.decode(info.build(), List.of(KeyChange.delete("k")));
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.cli.FakeKeys;
-import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.json.JsonFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

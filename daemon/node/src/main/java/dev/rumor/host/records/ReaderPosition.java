@@ -1,6 +1,6 @@
 package dev.rumor.host.records;
 
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.RetiredOrigins;
 import dev.rumor.wire.records.CursorCodec;

@@ -9,8 +9,8 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
-import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.wire.entries.Registration;
 import dev.rumor.wire.entries.Registration.Check;
 import java.util.HashSet;
@@ -108,7 +108,7 @@ public record RegistrationEditor(Registrations draft, Rights rights, TargetPolic
             throw invalid("the check id '" + id + "' is already in use on this member");
         }
         if (check.kind() == CheckDefinition.Kind.SCRIPT && !isFromFile) {
-            throw invalid(ServiceMapper.NO_SCRIPTS);
+            throw invalid(RequestLimits.NO_SCRIPTS);
         }
         policy.verify(check);
         Optional<CheckState> known = previous.flatMap(each -> each.check(id)).map(Check::state);

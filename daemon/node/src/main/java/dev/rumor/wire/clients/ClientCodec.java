@@ -15,6 +15,7 @@ import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -167,8 +168,8 @@ public final class ClientCodec {
     private static Request versions(long id, VersionsRequest request) {
         String client = request.getClient();
         ClientIdentity identity = new ClientIdentity(request.getName(), request.getInspecting());
-        if (Math.max(request.getUser().length(), identity.name().length()) > HistoryMapper.MAX_USER_CHARACTERS) {
-            return invalid(id, "a user name has at most " + HistoryMapper.MAX_USER_CHARACTERS + " characters", 0);
+        if (Math.max(request.getUser().length(), identity.name().length()) > RequestLimits.MAX_USER_CHARACTERS) {
+            return invalid(id, "a user name has at most " + RequestLimits.MAX_USER_CHARACTERS + " characters", 0);
         }
         return client.length() <= MAX_VERSION_CHARACTERS && MalformedException.isPrintable(client)
                 ? new Request.Versions(id, client, request.getUser(), identity)

@@ -7,8 +7,8 @@ import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.RolloutCall.Action;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.DeploySpec;
 import dev.rumor.proto.client.v2.RolloutRequest;
@@ -36,7 +36,7 @@ final class RolloutOperations {
             "rollout",
             "rollouts",
             Size.LARGE,
-            request -> has(request, Action.LIST),
+            request -> has(request, RolloutVerb.LIST),
             RolloutOperations::decode,
             (caller, _) -> caller.session().rollouts().list(),
             (reply, _, all) -> reply.getRolloutBuilder()
@@ -47,7 +47,7 @@ final class RolloutOperations {
             "rollout",
             "deployed",
             Size.LARGE,
-            request -> has(request, Action.DEPLOY) || has(request, Action.DRY_RUN),
+            request -> has(request, RolloutVerb.DEPLOY) || has(request, RolloutVerb.DRY_RUN),
             RolloutOperations::decode,
             RolloutOperations::deploy,
             (reply, _, report) -> reply.setRollout(DeployMapper.toProtobuf(report)),
@@ -61,7 +61,7 @@ final class RolloutOperations {
             RolloutOperations::decode,
             RolloutOperations::control,
             (reply, call, report) -> reply.getRolloutBuilder()
-                    .setStatus(DeployMapper.toProtobuf(report, call.action() != Action.PROGRESS)),
+                    .setStatus(DeployMapper.toProtobuf(report, call.action() != RolloutVerb.PROGRESS)),
             RolloutOperations::addLimits);
 
     /// [#CONTROL] takes the remaining actions, so it follows the others.
@@ -84,7 +84,7 @@ final class RolloutOperations {
         return request.hasDeployment() ? request.getDeployment() : request.getRollout();
     }
 
-    private static boolean has(ClientRequest request, Action action) {
+    private static boolean has(ClientRequest request, RolloutVerb action) {
         return content(request).getAction().equalsIgnoreCase(action.name());
     }
 
@@ -95,7 +95,7 @@ final class RolloutOperations {
     private static CompletableFuture<DeployReport> deploy(Caller caller, RolloutCall call) {
         Rollouts rollouts = caller.session().rollouts();
         DeployPlan plan = call.plan().orElseThrow();
-        return call.action() == Action.DRY_RUN
+        return call.action() == RolloutVerb.DRY_RUN
                 ? rollouts.plan(plan, call.uncheckedSyntax(), caller.user())
                 : rollouts.deploy(plan, call.uncheckedSyntax(), caller.user());
     }

@@ -3,6 +3,7 @@ package dev.rumor.wire.clients;
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.protocol.ScopeMapper;
+import dev.rumor.client.wire.ScopeLimits;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.ScopeReport;
 import dev.rumor.proto.client.v2.WatchRequest;
@@ -24,7 +25,7 @@ final class WatchCodec {
 
     static FieldLimits addLimits(FieldLimits limits) {
         Descriptor scope = ScopeReport.getDescriptor();
-        scope.getFields().forEach(field -> limits.with(scope, field.getNumber(), ScopeMapper.MAX_ENTRIES));
+        scope.getFields().forEach(field -> limits.with(scope, field.getNumber(), ScopeLimits.MAX_ENTRIES));
         return limits.with(scope, ScopeReport.SOURCES_FIELD_NUMBER, MAX_PREFIXES)
                 .with(scope, ScopeReport.MANIFESTS_FIELD_NUMBER, MAX_PREFIXES)
                 .with(WatchRequest.getDescriptor(), WatchRequest.JOB_FIELD_NUMBER, 1)

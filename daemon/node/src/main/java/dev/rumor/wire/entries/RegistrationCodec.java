@@ -8,7 +8,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.TaggedAddress;
-import dev.rumor.client.protocol.OlderServices;
+import dev.rumor.client.wire.OlderServices;
 import dev.rumor.proto.entries.v1.AddressEntry;
 import dev.rumor.proto.entries.v1.CheckEntry;
 import dev.rumor.proto.entries.v1.PrivateCheck;
@@ -40,8 +40,8 @@ public final class RegistrationCodec {
                     .setId(service.id())
                     .setAddress(service.address())
                     .setPort(service.port())
-                    .addAllTags(OlderServices.firstTags(service))
-                    .addAllMoreTags(OlderServices.moreTags(service))
+                    .addAllTags(OlderServices.firstTags(service.tags()))
+                    .addAllMoreTags(OlderServices.moreTags(service.tags()))
                     .putAllMeta(service.meta())
                     .setWeight(service.weight())
                     .setWarningWeight(service.warningWeight())
@@ -65,7 +65,7 @@ public final class RegistrationCodec {
         CheckEntry.Builder entry = CheckEntry.newBuilder();
         if (definition != null) {
             ByteString encrypted = ByteString.copyFrom(encrypt.apply(encode(definition)));
-            if (OlderServices.knows(definition.kind())) {
+            if (OlderServices.knows(definition.kind().label())) {
                 entry.setEncryptedDefinition(encrypted);
             } else {
                 entry.setEncryptedNewerDefinition(encrypted);

@@ -1,6 +1,6 @@
 package dev.rumor.wire.records;
 
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.state.map.CursorMarks;

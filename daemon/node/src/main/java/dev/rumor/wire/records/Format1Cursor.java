@@ -3,7 +3,7 @@ package dev.rumor.wire.records;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.CodedInputStream;
-import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.wire.Format1Id;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.frame.MalformedException;

@@ -1,6 +1,6 @@
 package dev.rumor.wire.records;
 
-import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.wire.Format1Id;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;

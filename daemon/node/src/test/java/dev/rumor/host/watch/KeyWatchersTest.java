@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.KeyEvent;
-import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Lifetime;

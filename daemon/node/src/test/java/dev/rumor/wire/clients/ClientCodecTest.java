@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
@@ -11,7 +12,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
@@ -90,9 +91,9 @@ class ClientCodecTest {
                 .allowUntested(true)
                 .approveAfter(List.of(2))
                 .message("why");
-        RolloutCall call = RolloutCall.of(RolloutCall.Action.DEPLOY, plan);
+        RolloutCall call = RolloutCall.of(RolloutVerb.DEPLOY, plan);
         ClientRequest.Builder request =
-                ClientRequest.newBuilder().setId(ID).setDeployment(RolloutMapper.toProtobuf(call));
+                ClientRequest.newBuilder().setId(ID).setDeployment(ClientSide.encode(call));
         assertThat(decode(request)).isEqualTo(new Request.Call<>(ID, RolloutOperations.DEPLOY, call));
 
         request.getDeploymentBuilder().getDeploymentBuilder().addAllKept(Collections.nCopies(1 << 18, ""));

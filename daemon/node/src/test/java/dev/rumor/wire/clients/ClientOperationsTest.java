@@ -3,10 +3,12 @@ package dev.rumor.wire.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.RolloutMapper;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.wire.frame.MalformedException;
@@ -42,9 +44,9 @@ class ClientOperationsTest {
 
     @ParameterizedTest
     @EnumSource
-    void theActionSelectsTheOperationOfARollout(RolloutCall.Action action) throws MalformedException {
+    void theActionSelectsTheOperationOfARollout(RolloutVerb action) throws MalformedException {
         RolloutRequest content =
-                RolloutMapper.toProtobuf(RolloutCall.of(action, DeployPlan.of(List.of(KeyChange.delete("k")))));
+                ClientSide.encode(RolloutCall.of(action, DeployPlan.of(List.of(KeyChange.delete("k")))));
         ClientOperation<RolloutCall, ?> operation = switch (action) {
             case LIST -> RolloutOperations.LIST;
             case DEPLOY, DRY_RUN -> RolloutOperations.DEPLOY;

@@ -11,6 +11,7 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
@@ -47,13 +48,11 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.RolloutMapper;
-import dev.rumor.client.protocol.UsageMapper;
+import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
@@ -80,7 +79,7 @@ class ReplyTest {
     private static final Instant TIME = Instant.ofEpochMilli(SampleMessages.MILLIS);
     private static final Wait WAIT = Wait.all(Duration.ofSeconds(1));
     private static final Receipts RECEIPTS = new Receipts(1, 2, List.of("db"));
-    private static final RolloutCall STATUS = RolloutCall.of(RolloutCall.Action.STATUS, "r1");
+    private static final RolloutCall STATUS = RolloutCall.of(RolloutVerb.STATUS, "r1");
     private static final ClusterOperations.Eviction EVICTION = new ClusterOperations.Eviction("db", false, "", false);
 
     @Test
@@ -209,9 +208,9 @@ class ReplyTest {
         RolloutReport report = report(Duration.ofSeconds(9));
         ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(report)));
 
-        assertThat(DeployMapper.report(reply.getRollout().getStatus(), List.of()))
+        assertThat(ClientSide.report(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(report);
-        assertThat(UsageMapper.hosts(
+        assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
     }
@@ -234,7 +233,7 @@ class ReplyTest {
     @Test
     void aDiagnosisSurvivesTheClientProtocol() {
         MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
-        assertThat(DiagnosisMapper.fromProtobuf(DiagnosisMapper.toProtobuf(diagnosis)))
+        assertThat(ClientSide.decode(DiagnosisMapper.toProtobuf(diagnosis)))
                 .isEqualTo(diagnosis);
     }
 
@@ -298,7 +297,7 @@ class ReplyTest {
         ClientReply reply = encodeAndParse(
                 result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
 
-        assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
+        assertThat(ClientSide.decode(reply.getRollout().getStatus(), List.of()))
                 .isEqualTo(rollout());
     }
 

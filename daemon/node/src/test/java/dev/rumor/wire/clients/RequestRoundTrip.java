@@ -4,16 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.ClientSide;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.HistoryMapper;
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.RolloutMapper;
-import dev.rumor.client.protocol.SchemaMapper;
-import dev.rumor.client.protocol.ScopeMapper;
-import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogRequest;
@@ -59,7 +54,7 @@ public final class RequestRoundTrip {
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
             case Request.Read read -> request.setRead(read(read));
             case Request.Versions versions -> request.setVersions(versions(versions));
-            case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
+            case Request.Service service -> request.setService(ClientSide.encode(service.change()));
             case Request.Catalog catalog ->
                 request.setCatalog(CatalogRequest.newBuilder()
                         .setService(catalog.service())
@@ -67,13 +62,13 @@ public final class RequestRoundTrip {
                         .setFollow(catalog.follows()));
             case Request.Backup backup -> request.getBackupBuilder();
             case Request.Revert revert ->
-                request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
+                request.setRevert(ClientSide.encode(revert.revert(), revert.message(), revert.waitFor())
                         .setSkipUnknown(revert.skipsUnknown())
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->
                 request.setWrite(
-                        ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
+                        ClientSide.encode(write.changes(), write.attributes(), write.waitFor()).toBuilder()
                                 .setMessage(write.message())
                                 .setRestore(write.isRestore()));
             case Request.Get get -> request.setGet(get(get));
@@ -83,7 +78,7 @@ public final class RequestRoundTrip {
                         .setName(watcher.name())
                         .setProblem(watcher.problem())
                         .setJob(watcher.isJob());
-            case Request.Scope scope -> request.setScope(ScopeMapper.toProtobuf(scope.scope()));
+            case Request.Scope scope -> request.setScope(ClientSide.encode(scope.scope()));
             case Request.Gate gate ->
                 gate.failure()
                         .ifPresent(request.getGateBuilder()
@@ -111,12 +106,12 @@ public final class RequestRoundTrip {
                                 .map(AccessStatement::encoded)
                                 .toList());
             case KeyOperations.HistoryRead read ->
-                request.setHistory(HistoryMapper.toProtobuf(read.query(), read.filter()));
+                request.setHistory(ClientSide.encode(read.query(), read.filter()));
             case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
-                request.setSchema(SchemaMapper.change(message, wait).setSet(SchemaMapper.toProtobuf(rule)));
+                request.setSchema(ClientSide.schemaRequest(message, wait).setSet(ClientSide.encode(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
-                request.setSchema(SchemaMapper.change(message, wait).setDelete(pattern));
-            case RolloutCall call -> request.setRollout(RolloutMapper.toProtobuf(call));
+                request.setSchema(ClientSide.schemaRequest(message, wait).setDelete(pattern));
+            case RolloutCall call -> request.setRollout(ClientSide.encode(call));
             default -> throw new AssertionError("add a case for " + arguments.getClass());
         }
     }
@@ -172,7 +167,7 @@ public final class RequestRoundTrip {
     }
 
     private static BroadcastRequest.Builder broadcast(Request.Broadcast broadcast) {
-        BroadcastRequest.Builder request = ProtobufMapper.toProtobuf(broadcast.waitFor());
+        BroadcastRequest.Builder request = ClientSide.encode(broadcast.waitFor());
         for (byte[] each : broadcast.draft().records()) {
             try {
                 Record record = Record.parseFrom(each);
@@ -198,7 +193,7 @@ public final class RequestRoundTrip {
     }
 
     private static PurgeRequest.Builder purge(Request.Purge purge) {
-        return HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor())
+        return ClientSide.purgeRequest(purge.key(), purge.message(), purge.waitFor())
                 .setDeleteBroadcasts(purge.deleteBroadcasts());
     }
 }

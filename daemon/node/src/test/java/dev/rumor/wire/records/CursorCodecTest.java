@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.wire.Golden;
@@ -41,7 +41,7 @@ class CursorCodecTest {
     }
 
     private static String after(String cursor, Origin origin, long number) {
-        return new CursorTracker(cursor).advance(new RecordId(origin.toString(), number));
+        return new CursorTracker(cursor).advance(new RecordId(origin.toString(), number).toString());
     }
 
     @Test
@@ -61,11 +61,11 @@ class CursorCodecTest {
     void theClientComputesTheCursorAfterEachRecord() throws MalformedException {
         CursorTracker tracker = new CursorTracker(codec.encode(cursor));
         Origin added = new Origin("web-1", 1);
-        assertThat(codec.decode(tracker.advance(new RecordId(WEB.toString(), Position.MAX_NUMBER))))
+        assertThat(codec.decode(tracker.advance(new RecordId(WEB.toString(), Position.MAX_NUMBER).toString())))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L));
-        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 5))))
+        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 5).toString())))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L, added, 5L));
-        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 6))))
+        assertThat(codec.decode(tracker.advance(new RecordId(added.toString(), 6).toString())))
                 .isEqualTo(Map.of(WEB, Position.MAX_NUMBER, OTHER, 0L, added, 6L));
     }
 
@@ -119,7 +119,7 @@ class CursorCodecTest {
     void invalidPartsWithAValidChecksumAreRefused() {
         assertThatThrownBy(() -> codec.decode(after(codec.encode(cursor), WEB, Position.MAX_NUMBER + 1)))
                 .hasMessage("invalid cursor: '" + Long.toString(1L << 62, 36) + "' is not a record number");
-        String unknown = new CursorTracker("default/0000000").advance(new RecordId("web 1~000001", 1));
+        String unknown = new CursorTracker("default/0000000").advance(new RecordId("web 1~000001", 1).toString());
         assertThatThrownBy(() -> codec.decode(unknown))
                 .hasMessage("invalid cursor: an origin is the name of a node, a tilde and six digits, not"
                         + " 'web 1~000001'");

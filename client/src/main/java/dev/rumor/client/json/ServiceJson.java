@@ -1,8 +1,9 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
+import dev.rumor.client.text.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,7 +1,8 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
+import dev.rumor.client.text.JsonObject;
 import org.jspecify.annotations.NullMarked;
 
 /// The JSON of `rumor doctor` and of `GET /v1/doctor`.

@@ -1,7 +1,9 @@
-package dev.rumor.client.text;
+package dev.rumor.client.shared;
 
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
+import dev.rumor.client.text.PastTime;
+import dev.rumor.client.text.UserText;
 import java.time.ZonedDateTime;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,11 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
 import org.jspecify.annotations.NullMarked;
 
 /// The JSON of histories and reverts, for the commands and for HTTP.

@@ -1,4 +1,4 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.Author;
 import dev.rumor.client.DeployReport;
@@ -11,6 +11,9 @@ import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
+import dev.rumor.client.text.Utf8;
 import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,7 +1,5 @@
-package dev.rumor.client.protocol;
+package dev.rumor.client.wire;
 
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.RecordId;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +25,8 @@ public final class CursorTracker {
     public static final String STEP = ",";
 
     private static final int CHECKSUM_DIGITS = 7;
+
+    private static final String NO_RECORD = "000000000000";
 
     /// For more steps, splitting the cursor once is faster than a search for each.
     private static final int MAX_SEARCHES = 8;
@@ -69,19 +69,16 @@ public final class CursorTracker {
         }
     }
 
-    /// @return the cursor after this record
-    public String advance(RecordId record) {
+    /// @return the cursor after the record with this id
+    public String advance(String record) {
         update(STEP + record);
         return cursor();
     }
 
-    /// Passes an event of [RecordBatch#steps], and returns it with [#cursor] or [#cursorOrSuffix].
-    public ReadEvent pass(ReadEvent step, boolean allowsSuffix) {
-        update(step.cursor());
-        String text = allowsSuffix ? cursorOrSuffix() : cursor();
-        return step instanceof ReadEvent.Received received
-                ? new ReadEvent.Received(received.record(), text)
-                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), text);
+    /// Applies the suffix of one record or gap, and returns [#cursor] or [#cursorOrSuffix].
+    public String pass(String step, boolean allowsSuffix) {
+        update(step);
+        return allowsSuffix ? cursorOrSuffix() : cursor();
     }
 
     /// Returns the text to append to the earlier results, or a whole cursor before they become twice as long as that.
@@ -148,7 +145,7 @@ public final class CursorTracker {
     /// All numbers have the same length, so their texts have the same order.
     private static Map<String, String> numbers(String cursor) {
         Map<String, String> numbers = parts(cursor);
-        numbers.values().removeIf(RecordId.format(0)::equals);
+        numbers.values().removeIf(NO_RECORD::equals);
         return numbers;
     }
 

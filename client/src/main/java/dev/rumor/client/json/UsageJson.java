@@ -1,6 +1,8 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

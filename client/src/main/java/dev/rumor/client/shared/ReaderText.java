@@ -1,6 +1,8 @@
-package dev.rumor.client.text;
+package dev.rumor.client.shared;
 
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.Timestamps;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

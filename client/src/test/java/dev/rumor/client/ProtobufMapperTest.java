@@ -1,17 +1,11 @@
-package dev.rumor.client.protocol;
+package dev.rumor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.Health;
-import dev.rumor.client.Member;
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.Receipts;
-import dev.rumor.client.ReceivedRecord;
-import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
-import dev.rumor.client.Status;
-import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.HealthMapper;
+import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.StatusReply;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,10 +24,10 @@ class ProtobufMapperTest {
 
     @Test
     void convertsWaits() {
-        assertThat(ProtobufMapper.toProtobuf(Wait.local()).hasWait()).isFalse();
+        assertThat(RecordMessages.toProtobuf(Wait.local()).hasWait()).isFalse();
         for (Wait wait : List.of(Wait.members(3, SECOND), Wait.majority(SECOND), Wait.all(SECOND))) {
             assertThat(ProtobufMapper.fromProtobuf(
-                            ProtobufMapper.toProtobuf(wait).getWait()))
+                            RecordMessages.toProtobuf(wait).getWait()))
                     .isEqualTo(wait);
         }
     }
@@ -48,12 +42,12 @@ class ProtobufMapperTest {
     }
 
     private static Acknowledgement convert(Acknowledgement acknowledgement, Wait wait) {
-        return ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(acknowledgement, wait), wait);
+        return RecordMessages.fromProtobuf(ProtobufMapper.toProtobuf(acknowledgement, wait), wait);
     }
 
     @Test
     void convertsReceipts() {
-        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(RECEIPTS)))
+        assertThat(RecordMessages.fromProtobuf(ProtobufMapper.toProtobuf(RECEIPTS)))
                 .isEqualTo(RECEIPTS);
     }
 
@@ -62,9 +56,11 @@ class ProtobufMapperTest {
         ReceivedRecord record = new ReceivedRecord(ID, "topic", new byte[] {0, -1}, TIME);
         RecordRange gap = new RecordRange(new RecordId("n2~000007", 1), 3);
         RecordBatch batch = new RecordBatch("rumor/0000000", List.of(record), Optional.of(gap), true);
-        RecordBatch converted = ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(batch));
-        assertThat(converted).isEqualTo(batch);
-        assertThat(converted.events().map(ReadEvent::cursor))
+        ReadReply reply = ProtobufMapper.toProtobuf(batch);
+        assertThat(reply.getCursor()).isEqualTo(batch.startCursor());
+        assertThat(reply.getEnd()).isTrue();
+        assertThat(RecordMessages.steps(reply)).isEqualTo(batch.steps().toList());
+        assertThat(batch.events().map(ReadEvent::cursor))
                 .satisfiesExactly(
                         cursor -> assertThat(cursor).startsWith("rumor/n1~0k3f9x/000000000016/"),
                         cursor ->
@@ -75,7 +71,7 @@ class ProtobufMapperTest {
     void convertsMembers() {
         List<Member> members =
                 List.of(new Member("n1", "active", "self", true, TIME, List.of("127.0.0.1:7400"), "0.1.0"));
-        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.membersToProtobuf(members)))
+        assertThat(StatusMessages.fromProtobuf(ProtobufMapper.membersToProtobuf(members)))
                 .isEqualTo(members);
     }
 
@@ -93,7 +89,7 @@ class ProtobufMapperTest {
                 new Status.Limits(1, 2, 3),
                 "0.1.0",
                 true);
-        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(status)))
+        assertThat(StatusMessages.fromProtobuf(ProtobufMapper.toProtobuf(status)))
                 .isEqualTo(status);
     }
 
@@ -108,7 +104,7 @@ class ProtobufMapperTest {
         StatusReply reply = StatusReply.newBuilder()
                 .setHealth(HealthMapper.toProtobuf(health))
                 .build();
-        assertThat(HealthMapper.fromProtobuf(reply)).contains(health);
-        assertThat(HealthMapper.fromProtobuf(StatusReply.getDefaultInstance())).isEmpty();
+        assertThat(StatusMessages.health(reply)).contains(health);
+        assertThat(StatusMessages.health(StatusReply.getDefaultInstance())).isEmpty();
     }
 }

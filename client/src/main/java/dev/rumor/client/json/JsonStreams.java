@@ -1,4 +1,4 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +13,6 @@ import tools.jackson.core.util.JsonRecyclerPools;
 
 /// The common settings of Jackson's parsers and generators. The limits and the output are released, and differ from the
 /// defaults of Jackson.
-///
-/// This class needs Jackson, which is optional for users of the library. Only the commands and the daemon may use it.
 @NullMarked
 public final class JsonStreams {
 

@@ -1,9 +1,11 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberDiagnosis.BrokenLink;
 import dev.rumor.client.MemberDiagnosis.Change;
 import dev.rumor.client.MemberDiagnosis.Observer;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

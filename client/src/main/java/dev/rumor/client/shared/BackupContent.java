@@ -1,4 +1,4 @@
-package dev.rumor.client.cli;
+package dev.rumor.client.shared;
 
 import dev.rumor.client.BackupSummary;
 import java.nio.file.Path;

@@ -1,9 +1,12 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.AccessEntry;
 import dev.rumor.client.AccessResult;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+
 /// The JSON of `rumor access` and of `GET /v1/tokens`.
 
 @NullMarked

@@ -1,4 +1,4 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.CatalogMember;
@@ -16,7 +16,9 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
-import dev.rumor.client.protocol.CursorTracker;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
+import dev.rumor.client.wire.CursorTracker;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
-package dev.rumor.client.text;
+package dev.rumor.client.json;
 
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
+import dev.rumor.client.text.JsonObject;
 import org.jspecify.annotations.NullMarked;
 
 /// The JSON of the rules for values, for the commands and for HTTP.

@@ -1,4 +1,4 @@
-package dev.rumor.client.protocol;
+package dev.rumor.client.wire;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,0 +1,80 @@
+package dev.rumor.client;
+
+import dev.rumor.client.wire.OlderServices;
+import dev.rumor.proto.client.v2.CatalogReply;
+import dev.rumor.proto.client.v2.CheckInfo;
+import dev.rumor.proto.client.v2.InstanceInfo;
+import dev.rumor.proto.client.v2.MemberInfo;
+import dev.rumor.proto.client.v2.ServiceSpec;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Decodes instances and members. An invalid message causes an [IllegalArgumentException].
+@NullMarked
+final class CatalogMessages {
+
+    private CatalogMessages() {}
+
+    static List<ServiceInstance> instances(CatalogReply reply) {
+        return reply.getInstancesList().stream().map(CatalogMessages::instance).toList();
+    }
+
+    static List<CatalogMember> members(CatalogReply reply) {
+        return reply.getMembersList().stream().map(CatalogMessages::member).toList();
+    }
+
+    private static ServiceInstance instance(InstanceInfo info) {
+        return new ServiceInstance(
+                member(info.getMember()),
+                definition(info.getService()),
+                checks(info.getChecksList()),
+                CheckStatus.parse(info.getStatus()),
+                Instant.ofEpochMilli(info.getWrittenMs()));
+    }
+
+    private static CatalogMember member(MemberInfo info) {
+        return new CatalogMember(
+                info.getName(),
+                info.getOrigin(),
+                info.getAddress(),
+                info.getPort(),
+                info.getVersion(),
+                Collections.unmodifiableMap(new TreeMap<>(info.getTagsMap())),
+                info.getAbsent(),
+                checks(info.getChecksList()),
+                Instant.ofEpochMilli(info.getWrittenMs()));
+    }
+
+    private static List<CheckState> checks(List<CheckInfo> checks) {
+        return checks.stream()
+                .map(info -> new CheckState(
+                        info.getId(),
+                        info.getName(),
+                        info.getKind(),
+                        CheckStatus.parse(info.getStatus()),
+                        info.getNotes(),
+                        info.getOutput(),
+                        info.getServiceId()))
+                .toList();
+    }
+
+    private static ServiceDefinition definition(ServiceSpec spec) {
+        ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
+        Map<String, TaggedAddress> addresses = new HashMap<>();
+        spec.getTaggedAddressesMap()
+                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
+        return base.withId(spec.getId())
+                .withAddress(spec.getAddress())
+                .withTaggedAddresses(addresses)
+                .withTags(OlderServices.allTags(spec.getTagsList(), spec.getMoreTagsList()))
+                .withMeta(spec.getMetaMap())
+                .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
+                .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
+                .withTagOverride(spec.getTagOverride());
+    }
+}

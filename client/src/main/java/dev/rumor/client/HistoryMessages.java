@@ -1,0 +1,93 @@
+package dev.rumor.client;
+
+import dev.rumor.proto.client.v2.HistoryReply;
+import dev.rumor.proto.client.v2.HistoryRequest;
+import dev.rumor.proto.client.v2.HistoryWrite;
+import dev.rumor.proto.client.v2.PurgeRequest;
+import dev.rumor.proto.client.v2.RevertProgressReply;
+import dev.rumor.proto.client.v2.RevertReply;
+import dev.rumor.proto.client.v2.RevertRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Encodes the requests about earlier values, and decodes their replies.
+@NullMarked
+final class HistoryMessages {
+
+    private HistoryMessages() {}
+
+    static HistoryRequest toProtobuf(HistoryQuery query, HistoryFilter filter) {
+        return HistoryRequest.newBuilder()
+                .setKey(query.key())
+                .setPrefix(query.isPrefix())
+                .setLimit(query.limit())
+                .setPage(query.page())
+                .setSinceMs(filter.since().toEpochMilli())
+                .setAuthor(filter.author().orElse(""))
+                .build();
+    }
+
+    static HistoryPage fromProtobuf(HistoryReply reply) {
+        return new HistoryPage(
+                reply.getWritesList().stream().map(HistoryMessages::entry).toList(),
+                reply.getNext(),
+                reply.hasBeginsMs() ? Optional.of(Instant.ofEpochMilli(reply.getBeginsMs())) : Optional.empty());
+    }
+
+    private static HistoryEntry entry(HistoryWrite write) {
+        Author author = new Author(write.getAuthor(), write.getAuthorVerified());
+        return new HistoryEntry(
+                KeyMessages.fromProtobuf(write.getValue()),
+                KeyAttributes.NONE
+                        .withFlags(write.getFlags())
+                        .withRevert(write.getRevert())
+                        .withLate(write.getLate()),
+                write.hasAuthor() ? Optional.of(author) : Optional.empty(),
+                write.getMessage(),
+                write.getFollowsGap(),
+                write.getLost());
+    }
+
+    static RevertRequest.Builder toProtobuf(Revert revert, String message, Wait wait) {
+        RevertRequest.Builder request = RevertRequest.newBuilder()
+                .setKey(revert.key())
+                .setPrefix(revert.isPrefix())
+                .setId(revert.id().map(RecordId::toString).orElse(""))
+                .setPlan(revert.plan())
+                .setMessage(message);
+        revert.time().ifPresent(time -> request.setTimeMs(time.toEpochMilli()));
+        return wait.isLocal()
+                ? request
+                : request.setWait(RecordMessages.toProtobuf(wait).getWait());
+    }
+
+    static RevertReport fromProtobuf(RevertReply reply, Wait wait) {
+        List<RevertPlan.Step> steps = reply.getStepsList().stream()
+                .map(step -> new RevertPlan.Step(step.getKey(), id(step.getCurrent()), id(step.getRestored())))
+                .toList();
+        return new RevertReport(
+                new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getDeletions(), reply.getRecords()),
+                new RevertReport.Skipped(
+                        reply.getSkippedKeysList(), reply.getSkippedCount(), reply.getSkippedUnnamed()),
+                reply.hasWritten()
+                        ? Optional.of(RecordMessages.fromProtobuf(reply.getWritten(), wait))
+                        : Optional.empty());
+    }
+
+    static RevertProgress fromProtobuf(RevertProgressReply reply) {
+        return new RevertProgress(reply.getWritten(), reply.getKeys(), reply.getValueBytes());
+    }
+
+    static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
+        PurgeRequest.Builder request = PurgeRequest.newBuilder().setKey(key).setMessage(message);
+        return wait.isLocal()
+                ? request
+                : request.setWait(RecordMessages.toProtobuf(wait).getWait());
+    }
+
+    private static Optional<RecordId> id(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(RecordId.parse(text));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rumor.client;
+
+import dev.rumor.client.wire.CursorTracker;
+import dev.rumor.proto.client.v2.BroadcastReply;
+import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.Gap;
+import dev.rumor.proto.client.v2.ReadRecord;
+import dev.rumor.proto.client.v2.ReadReply;
+import dev.rumor.proto.client.v2.ReceiptsReply;
+import dev.rumor.proto.client.v2.ReceiptsRequest;
+import dev.rumor.proto.client.v2.Wait.Quorum;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Encodes the requests about records, and decodes their replies.
+@NullMarked
+final class RecordMessages {
+
+    private RecordMessages() {}
+
+    /// Returns a request without records. Its field `wait` is absent if the broadcast does not wait for other
+    /// members.
+    static BroadcastRequest.Builder toProtobuf(Wait wait) {
+        BroadcastRequest.Builder request = BroadcastRequest.newBuilder();
+        if (!wait.isLocal()) {
+            request.getWaitBuilder()
+                    .setQuorum(toProtobuf(wait.quorum()))
+                    .setMembers(wait.members())
+                    .setWithinMs(Math.toIntExact(wait.within().toMillis()));
+        }
+        return request;
+    }
+
+    private static Quorum toProtobuf(Wait.Quorum quorum) {
+        return switch (quorum) {
+            case LOCAL -> Quorum.QUORUM_UNSPECIFIED;
+            case COUNT -> Quorum.QUORUM_COUNT;
+            case MAJORITY -> Quorum.QUORUM_MAJORITY;
+            case ALL -> Quorum.QUORUM_ALL;
+        };
+    }
+
+    /// @param wait the wait of the request
+    static Acknowledgement fromProtobuf(BroadcastReply reply, Wait wait) {
+        return new Acknowledgement(
+                new RecordId(reply.getOrigin(), reply.getFirst()),
+                reply.getCount(),
+                wait.isLocal() || reply.getReached(),
+                reply.hasReceipts() ? Optional.of(fromProtobuf(reply.getReceipts())) : Optional.empty());
+    }
+
+    static ReceiptsRequest toProtobuf(RecordId record) {
+        return ReceiptsRequest.newBuilder()
+                .setOrigin(record.origin())
+                .setNumber(record.number())
+                .build();
+    }
+
+    static Receipts fromProtobuf(ReceiptsReply reply) {
+        return new Receipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()));
+    }
+
+    /// The records and the gap, each with a suffix instead of its cursor.
+    static List<ReadEvent> steps(ReadReply reply) {
+        List<ReadEvent> steps = new ArrayList<>();
+        for (ReadRecord each : reply.getRecordsList()) {
+            ReceivedRecord record = fromProtobuf(each);
+            steps.add(new ReadEvent.Received(record, CursorTracker.STEP + record.id()));
+        }
+        if (reply.hasGap()) {
+            RecordRange gap = fromProtobuf(reply.getGap());
+            RecordId last = new RecordId(gap.first().origin(), gap.last());
+            steps.add(new ReadEvent.Gap(gap, CursorTracker.STEP + last));
+        }
+        return steps;
+    }
+
+    private static ReceivedRecord fromProtobuf(ReadRecord record) {
+        return new ReceivedRecord(
+                new RecordId(record.getOrigin(), record.getNumber()),
+                record.getTopic(),
+                record.getPayload().toByteArray(),
+                Instant.ofEpochMilli(record.getTimeMs()));
+    }
+
+    private static RecordRange fromProtobuf(Gap gap) {
+        return new RecordRange(new RecordId(gap.getOrigin(), gap.getFrom()), gap.getTo());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rumor.client;
+
+import dev.rumor.client.wire.OlderServices;
+import dev.rumor.client.wire.RequestLimits;
+import dev.rumor.proto.client.v2.AddressSpec;
+import dev.rumor.proto.client.v2.CheckSpec;
+import dev.rumor.proto.client.v2.CheckUpdate;
+import dev.rumor.proto.client.v2.Header;
+import dev.rumor.proto.client.v2.MaintenanceChange;
+import dev.rumor.proto.client.v2.ServiceSpec;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Encodes the definitions of instances and checks.
+@NullMarked
+final class ServiceMessages {
+
+    private ServiceMessages() {}
+
+    static ServiceSpec toProtobuf(ServiceDefinition service) {
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
+        service.taggedAddresses()
+                .forEach((name, each) -> spec.putTaggedAddresses(
+                        name,
+                        AddressSpec.newBuilder()
+                                .setAddress(each.address())
+                                .setPort(each.port())
+                                .build()));
+        return spec.setName(service.name())
+                .setId(service.id())
+                .setAddress(service.address())
+                .setPort(service.port())
+                .addAllTags(OlderServices.firstTags(service.tags()))
+                .addAllMoreTags(OlderServices.moreTags(service.tags()))
+                .putAllMeta(service.meta())
+                .setWeight(service.weight())
+                .setWarningWeight(service.warningWeight())
+                .setTagOverride(service.tagOverride())
+                .build();
+    }
+
+    static CheckSpec toProtobuf(CheckDefinition check) {
+        CheckSpec.Builder spec = switch (check.kind()) {
+            case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
+            case TCP -> CheckSpec.newBuilder().setTcp(check.target());
+            case GRPC -> CheckSpec.newBuilder().setGrpc(check.target());
+            case SCRIPT -> throw RumorException.of(ErrorCode.INVALID, RequestLimits.NO_SCRIPTS);
+            case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
+        };
+        check.headers().forEach((name, values) -> {
+            values.forEach(
+                    value -> spec.addHeaders(Header.newBuilder().setName(name).setValue(value)));
+        });
+        return spec.setId(check.id())
+                .setName(check.name())
+                .setServiceId(check.serviceId())
+                .setNotes(check.notes())
+                .setIntervalMs(check.interval().toMillis())
+                .setTimeoutMs(check.timeout().toMillis())
+                .setInitialStatus(check.initialStatus().label())
+                .setDeregisterAfterMs(check.deregisterAfter().toMillis())
+                .setMethod(check.method())
+                .setBody(check.body())
+                .setSkipVerify(check.skipVerify())
+                .setTls(check.usesTls())
+                .setTlsServerName(check.tlsServerName())
+                .setFollowRedirects(check.followsRedirects())
+                .setSuccessesBeforePassing(check.successesBeforePassing())
+                .setFailuresBeforeWarning(check.failuresBeforeWarning())
+                .setFailuresBeforeCritical(check.failuresBeforeCritical())
+                .build();
+    }
+
+    static CheckUpdate update(String id, CheckStatus status, String output) {
+        return CheckUpdate.newBuilder()
+                .setId(id)
+                .setStatus(status.label())
+                .setOutput(output)
+                .build();
+    }
+
+    static MaintenanceChange maintenance(String id, boolean isEnabled, String reason) {
+        return MaintenanceChange.newBuilder()
+                .setId(id)
+                .setEnabled(isEnabled)
+                .setReason(reason)
+                .build();
+    }
+
+    /// Names a feature that a daemon of release 0.3 would ignore or refuse.
+    static Optional<String> missingFeature(ServiceDefinition service) {
+        if (!service.taggedAddresses().isEmpty()) {
+            return Optional.of("tagged addresses");
+        } else if (!OlderServices.moreTags(service.tags()).isEmpty()) {
+            return Optional.of(OlderServices.MORE_TAGS);
+        }
+        return service.checks().stream()
+                .flatMap(check -> missingFeature(check).stream())
+                .findFirst();
+    }
+
+    static Optional<String> missingFeature(CheckDefinition check) {
+        if (!OlderServices.knows(check.kind().label())) {
+            return Optional.of(check.kind().label() + " checks");
+        } else if (check.usesTls() || !check.tlsServerName().isEmpty()) {
+            return Optional.of("these TLS options of checks");
+        } else if (check.followsRedirects()) {
+            return Optional.of("checks that follow redirects");
+        }
+        return check.hasThresholds() ? Optional.of("thresholds of checks") : Optional.empty();
+    }
+}

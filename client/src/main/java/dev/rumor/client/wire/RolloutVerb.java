@@ -1,0 +1,33 @@
+package dev.rumor.client.wire;
+
+import org.jspecify.annotations.NullMarked;
+
+/// The field `action` of a `RolloutRequest`.
+@NullMarked
+public enum RolloutVerb {
+    START,
+    LIST,
+    STATUS,
+    /// The status without the keys and values, which a client that follows a rollout needs only once.
+    PROGRESS,
+    ABORT,
+    RESUME,
+    PROMOTE,
+    DEPLOY,
+    DRY_RUN,
+    APPROVE,
+    UNDO;
+
+    public boolean hasPlan() {
+        return this == START || this == DEPLOY || this == DRY_RUN;
+    }
+
+    /// Whether a daemon of release 0.3 would not understand the whole request.
+    public boolean needsDeployments(boolean hasServices) {
+        return switch (this) {
+            case START -> hasServices;
+            case LIST, STATUS, PROGRESS, ABORT, RESUME, PROMOTE -> false;
+            case DEPLOY, DRY_RUN, APPROVE, UNDO -> true;
+        };
+    }
+}

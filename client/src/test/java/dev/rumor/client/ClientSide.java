@@ -1,0 +1,115 @@
+package dev.rumor.client;
+
+import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.ServiceChange;
+import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CatalogReply;
+import dev.rumor.proto.client.v2.DiagnosisReply;
+import dev.rumor.proto.client.v2.HistoryRequest;
+import dev.rumor.proto.client.v2.PurgeRequest;
+import dev.rumor.proto.client.v2.RevertRequest;
+import dev.rumor.proto.client.v2.RolloutInfo;
+import dev.rumor.proto.client.v2.RolloutRequest;
+import dev.rumor.proto.client.v2.SchemaRequest;
+import dev.rumor.proto.client.v2.SchemaSpec;
+import dev.rumor.proto.client.v2.ScopeReport;
+import dev.rumor.proto.client.v2.ServiceRequest;
+import dev.rumor.proto.client.v2.UsageReply;
+import dev.rumor.proto.client.v2.WatchReply;
+import dev.rumor.proto.client.v2.WriteRequest;
+import java.util.List;
+import java.util.Map;
+
+/// The client's encoders and decoders, for tests in other packages. It uses the types of the node's side, so that a
+/// test can compare a value before and after its transfer.
+public final class ClientSide {
+
+    private ClientSide() {}
+
+    public static RolloutRequest encode(RolloutCall call) {
+        RolloutRequest.Builder request = call.plan()
+                .map(plan -> RolloutMessages.request(call.action(), plan, call.uncheckedSyntax()))
+                .orElseGet(() -> RolloutMessages.request(call.action(), call.rollout()));
+        call.tolerated().ifPresent(request::setTolerated);
+        return request.setRollout(call.rollout()).setMessage(call.message()).build();
+    }
+
+    public static ServiceRequest encode(ServiceChange change) {
+        ServiceRequest.Builder request = ServiceRequest.newBuilder();
+        if (change instanceof ServiceChange.Register register) {
+            request.setRegister(ServiceMessages.toProtobuf(register.service()));
+        } else if (change instanceof ServiceChange.Deregister deregister) {
+            request.setDeregister(deregister.id());
+        } else if (change instanceof ServiceChange.AddCheck add) {
+            request.setAddCheck(ServiceMessages.toProtobuf(add.check()));
+        } else if (change instanceof ServiceChange.RemoveCheck remove) {
+            request.setRemoveCheck(remove.id());
+        } else if (change instanceof ServiceChange.UpdateCheck update) {
+            request.setUpdateCheck(ServiceMessages.update(update.id(), update.status(), update.output()));
+        } else if (change instanceof ServiceChange.Maintenance mode) {
+            request.setMaintenance(ServiceMessages.maintenance(mode.id(), mode.isEnabled(), mode.reason()));
+        }
+        return request.build();
+    }
+
+    public static BroadcastRequest.Builder encode(Wait wait) {
+        return RecordMessages.toProtobuf(wait);
+    }
+
+    public static WriteRequest encode(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+        return KeyMessages.toProtobuf(changes, attributes, wait);
+    }
+
+    public static ScopeReport encode(KeyScope scope) {
+        return KeyMessages.toProtobuf(scope);
+    }
+
+    public static HistoryRequest encode(HistoryQuery query, HistoryFilter filter) {
+        return HistoryMessages.toProtobuf(query, filter);
+    }
+
+    public static RevertRequest.Builder encode(Revert revert, String message, Wait wait) {
+        return HistoryMessages.toProtobuf(revert, message, wait);
+    }
+
+    public static SchemaSpec encode(SchemaRule rule) {
+        return SchemaMessages.toProtobuf(rule);
+    }
+
+    public static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
+        return HistoryMessages.purgeRequest(key, message, wait);
+    }
+
+    public static SchemaRequest.Builder schemaRequest(String message, Wait wait) {
+        return SchemaMessages.change(message, wait);
+    }
+
+    public static RolloutReport report(RolloutInfo info, List<KeyChange> knownChanges) {
+        return RolloutMessages.report(info, knownChanges);
+    }
+
+    public static RolloutStatus decode(RolloutInfo info, List<KeyChange> knownChanges) {
+        return RolloutMessages.fromProtobuf(info, knownChanges);
+    }
+
+    public static MemberDiagnosis decode(DiagnosisReply reply) {
+        return DiagnosisMessages.fromProtobuf(reply);
+    }
+
+    public static List<KeyUsage.Host> decode(UsageReply reply) {
+        return UsageMessages.hosts(reply);
+    }
+
+    public static KeyBatch decode(WatchReply reply) {
+        KeyMessages.Events events = KeyMessages.fromProtobuf(reply);
+        KeyBatch.Scope scope = new KeyBatch.Scope(List.copyOf(reply.getReadableList()), reply.getNewRights());
+        return new KeyBatch(events.list(), reply.getEnd(), events.attributes(), scope);
+    }
+
+    public static CatalogBatch decode(CatalogReply reply) {
+        return new CatalogBatch(
+                CatalogMessages.instances(reply), CatalogMessages.members(reply), reply.getComplete(), reply.getEnd());
+    }
+}
