@@ -29,6 +29,8 @@
     <module>daemon/state</module>
     <module>daemon/simulator</module>
     <module>client</module>
+    <module>client/cli</module>
+    <module>client/jobs</module>
     <module>daemon/node</module>
     <module>daemon</module>
   </modules>
@@ -139,6 +141,22 @@
       <dependency>
         <groupId>dev.rumor</groupId>
         <artifactId>rumor-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-jobs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,50 +10,17 @@
   </parent>
   <artifactId>rumor-client</artifactId>
   <name>Rumor client</name>
-  <description>The Java client library and the client commands. It uses blocking sockets instead of Netty.</description>
+  <description>The Java client library. It uses blocking sockets instead of Netty.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.rumor.client</module.name>
-    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.rumor</groupId>
       <artifactId>rumor-proto</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <!-- Only the commands (dev.rumor.client.cli) need picocli, so users of the library do not inherit it. -->
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.pebbletemplates</groupId>
-      <artifactId>pebble</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-      <version>${jackson.version}</version>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-toml</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -71,7 +38,15 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -86,27 +61,10 @@
         </property>
       </activation>
       <properties>
+        <jvm>${env.JAVA17_HOME}/bin/java</jvm>
         <!-- The other options of the parent are unknown to Java 17. -->
         <test.jvm>-Xmx1g</test.jvm>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <jvm>${env.JAVA17_HOME}/bin/java</jvm>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <jvm>${env.JAVA17_HOME}/bin/java</jvm>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

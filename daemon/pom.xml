@@ -32,21 +32,22 @@
       <artifactId>rumor-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-jobs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-all</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pebbletemplates</groupId>
-      <artifactId>pebble</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -139,6 +139,12 @@
     </dependency>
     <dependency>
       <groupId>dev.rumor</groupId>
+      <artifactId>rumor-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rumor</groupId>
       <artifactId>rumor-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -16,10 +16,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import dev.rumor.api.Authenticator;
 import dev.rumor.node.ListenerSubscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         state   | entry store deletions map history apply sync cluster usage rollout
+        client  | text wire security protocol shared json cli
         client.cli | common formats signing secrets template watch apply deploy
         host    | records watch keys
         storage | log keys legacy
@@ -311,18 +314,83 @@ class ArchitectureTest {
         slices().matching("dev.rumor.(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /// The released package of the client is the exception: it has both the values that its subpackages convert, and
-    /// the `RumorClient` that calls them.
     @Test
     void subpackagesHaveNoCycles() {
-        DescribedPredicate<JavaClass> clientParts =
-                resideInAnyPackage("dev.rumor.client.protocol", "dev.rumor.client.security", "dev.rumor.client.text");
+        slices().matching("dev.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
 
-        slices().matching("dev.(**)")
+    /// The public package is in the middle: it uses these parts, and all other parts use its values.
+    @Test
+    void theClientUsesOnlyItsLowerPackages() {
+        String[] packages = {
+            "dev.rumor.client", "dev.rumor.client.text", "dev.rumor.client.wire", "dev.rumor.client.security"
+        };
+        noClasses()
+                .that()
+                .resideInAnyPackage(packages)
                 .should()
-                .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("dev.rumor.client"), clientParts)
+                .dependOnClassesThat(resideInAPackage("dev.rumor.client..")
+                        .and(DescribedPredicate.not(resideInAnyPackage(packages))))
                 .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        client      | ROOT text wire security protocol shared
+        client/cli  | json cli cli.common cli.formats cli.signing cli.watch cli.deploy
+        client/jobs | cli.secrets cli.template cli.apply
+        """)
+    void aModuleOfTheClientHasExactlyThesePackages(String module, String names) {
+        String[] packages = Stream.of(names.split(" "))
+                .map(each -> "dev.rumor.client" + (each.equals("ROOT") ? "" : "." + each))
+                .toArray(String[]::new);
+        classes().that(inModule(module)).should().resideInAnyPackage(packages).check(CLASSES);
+        classes()
+                .that(resideInAnyPackage(packages))
+                .should(ArchConditions.be(inModule(module)))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theClientLibraryNeedsOnlyProtobuf() {
+        classes()
+                .that(inModule("client"))
+                .should()
+                .onlyDependOnClassesThat(inModule("client")
+                        .or(resideInAnyPackage(
+                                "java..",
+                                "javax..",
+                                "jdk.net",
+                                "org.jspecify..",
+                                "com.google.protobuf..",
+                                "dev.rumor.proto..")))
+                .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"daemon/node, client/cli", "daemon/node, client/jobs", "client/cli, client/jobs"})
+    void aModuleDoesNotUse(String module, String other) {
+        noClasses()
+                .that(inModule(module))
+                .should()
+                .dependOnClassesThat(inModule(other))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheTemplatesUsePebble() {
+        onlyIn("io.pebbletemplates..", resideInAPackage("dev.rumor.client.cli.template"))
+                .check(CLASSES);
+    }
+
+    /// Maven passes a module as its jar or as its directory of classes.
+    private static DescribedPredicate<JavaClass> inModule(String directory) {
+        Pattern location = Pattern.compile(
+                "/" + directory + "/target/classes/|/rumor-" + directory.replaceAll(".*/", "") + "-[^/]*\\.jar!");
+        return DescribedPredicate.describe("in the module " + directory, type -> type.getBaseComponentType()
+                .getSource()
+                .filter(source -> location.matcher(source.getUri().toString()).find())
+                .isPresent());
     }
 
     @ParameterizedTest

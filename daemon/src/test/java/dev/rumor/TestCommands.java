@@ -2,7 +2,7 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.cli.ClientCommands;
+import dev.rumor.client.cli.apply.JobProgram;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
@@ -35,7 +35,7 @@ public final class TestCommands {
     /// Returns the exit code.
     public static int execute(Stdio stdio, String... arguments) {
         CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
-        ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
+        JobProgram.commands(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
         return CommandLineSetup.configure(rumor, stdio).execute(arguments);
     }
 }

@@ -526,7 +526,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     private HistoryPage readPage(HistoryQuery query, HistoryFilter filter) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query, filter));
+        ClientRequest.Builder request =
+                ClientRequest.newBuilder().setHistory(HistoryMessages.toProtobuf(query, filter));
         return HistoryMessages.fromProtobuf(
                 historyRequest(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
     }
@@ -590,7 +591,9 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                         .setSkipUnknown(skipUnknown)
                         .setDryRun(isDryRun));
         CompletableFuture<ClientReply> answer = requests.follow(
-                request, wait.within(), step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
+                request,
+                wait.within(),
+                step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
         ClientReply reply = VersionExchange.requiring(
                 "a history", address, () -> Connection.checkReply(await(answer), AnsweredCase.REVERT));
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.rumor.client.cli.template.Templates;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -39,8 +38,6 @@ class OptionalLibrariesTest {
                 URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             assertThatThrownBy(() -> loader.loadClass("tools.jackson.core.json.JsonFactory"))
                     .isInstanceOf(ClassNotFoundException.class);
-            // A job without templates must not load Pebble.
-            loader.loadClass(Templates.class.getName()).getConstructor().newInstance();
             UnaryOperator<String> application = (UnaryOperator<String>) loader.loadClass(Application.class.getName())
                     .getConstructor()
                     .newInstance();

@@ -1,8 +1,8 @@
 package dev.rumor.commands;
 
 import dev.rumor.backup.BackupFiles;
-import dev.rumor.client.cli.ClientCommands;
 import dev.rumor.client.cli.RestoreCommand;
+import dev.rumor.client.cli.apply.JobProgram;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Version;
@@ -81,7 +81,7 @@ public final class RumorCommand implements Runnable {
         commands.put(MaelstromCommand.NAME, () -> MaelstromCommand.commandLine(stdio, environment));
         commands.put("simulate", () -> SimulateCommand.commandLine(stdio));
         commands.put("bench", () -> BenchCommand.commandLine(new BenchCommand(stdio)));
-        commands.putAll(ClientCommands.of(stdio));
+        commands.putAll(JobProgram.commands(stdio));
         commands.put(
                 "restore",
                 () -> RestoreCommand.spec(stdio, new BackupFiles(RumorCommand::defaultNodeName, stdio.in())));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
-import dev.rumor.client.cli.ClientCommands;
+import dev.rumor.client.cli.apply.JobProgram;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.deploy.Checkout;
 import java.io.ByteArrayInputStream;
@@ -255,7 +255,7 @@ class CliTest {
     void theLauncherListsEveryClientCommand() {
         Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
         assertThat(Checkout.read("rumor"))
-                .contains(String.join(" | ", ClientCommands.of(stdio).keySet()) + " | client-warm-up)");
+                .contains(String.join(" | ", JobProgram.commands(stdio).keySet()) + " | client-warm-up)");
     }
 
     @Test

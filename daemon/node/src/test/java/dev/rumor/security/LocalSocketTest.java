@@ -94,7 +94,8 @@ class LocalSocketTest extends SecuredNodes {
     @Test
     void aNamedTokenAndAnAmbiguousPortUseTls() throws IOException {
         start("data");
-        Token other = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node.address().host(), node.address().port());
+        Token other = Token.generate("local", Token.Trust.ofKeys(List.of()))
+                .withNode(node.address().host(), node.address().port());
 
         assertThat(logOfChange(connect(node, Credentials.token(token.file().orElseThrow()))))
                 .contains("127.0.0.1:");

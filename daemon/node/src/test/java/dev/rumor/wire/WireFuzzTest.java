@@ -61,7 +61,8 @@ class WireFuzzTest {
         String text = new String(cursor, StandardCharsets.UTF_8);
         try {
             // The tracker adds a valid checksum.
-            Map<Origin, Long> numbers = codec.decode(new CursorTracker(text).advance(new RecordId("n1~000007", 7).toString()));
+            Map<Origin, Long> numbers =
+                    codec.decode(new CursorTracker(text).advance(new RecordId("n1~000007", 7).toString()));
             assertThat(codec.decode(codec.encode(numbers))).isEqualTo(numbers);
         } catch (MalformedException invalid) {
             assertThat(invalid.getMessage()).isNotBlank();

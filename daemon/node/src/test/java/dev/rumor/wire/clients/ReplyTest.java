@@ -52,6 +52,7 @@ import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -213,6 +214,8 @@ class ReplyTest {
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
+        // Members exchange the same message, and have their own decoder.
+        assertThat(UsageMapper.hosts(UsageMapper.toProtobuf(usage()))).isEqualTo(usage().hosts());
     }
 
     @Test

@@ -9,7 +9,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -47,19 +49,29 @@ public final class Cli {
     private static Result run(InputStream input, boolean isTerminal, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = command(new Stdio(input, out, err, stream -> isTerminal)).execute(arguments);
+        int code = execute(new Stdio(input, out, err, stream -> isTerminal), arguments);
         return new Result(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 
+    /// Creates only the named command, as [ClientProgram] does.
+    private static int execute(Stdio stdio, String... arguments) {
+        Supplier<Object> named = arguments.length == 0 ? null : ClientCommands.of(stdio).get(arguments[0]);
+        return (named == null ? command(stdio) : command(stdio, List.of(named))).execute(arguments);
+    }
+
     public static CommandLine command(Stdio stdio) {
+        return command(stdio, ClientCommands.of(stdio).values());
+    }
+
+    private static CommandLine command(Stdio stdio, Collection<Supplier<Object>> commands) {
         CommandLine rumor = new CommandLine(new Root());
-        ClientCommands.of(stdio).values().forEach(each -> rumor.addSubcommand(each.get()));
+        commands.forEach(each -> rumor.addSubcommand(each.get()));
         return CommandLineSetup.configure(rumor, stdio);
     }
 
     /// Used by tests that run a command in a separate process.
     public static void main(String[] arguments) {
-        System.exit(command(Stdio.system()).execute(arguments));
+        System.exit(execute(Stdio.system(), arguments));
     }
 
     private Cli() {}

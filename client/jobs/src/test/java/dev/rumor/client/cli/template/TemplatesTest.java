@@ -189,7 +189,7 @@ class TemplatesTest {
     @ValueSource(strings = {"", "a b", "a;", "a\n", "}", "$a", "#", "\"", "'", "a\\"})
     void anInstanceCannotAddADirectiveToTheDocumentedExample(String text) throws Exception {
         String example =
-                Files.readString(Path.of("../docs/reference/templates.md")).split("```(jinja)?\\R")[1];
+                Files.readString(Path.of("../../docs/reference/templates.md")).split("```(jinja)?\\R")[1];
         assertThat(render(example)).contains("16;\n  server a:80; # 1.2\n  server [::1]:9; # unknown\n}");
         version = text;
         assertFails(example, "line 4: expected one word");

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.cli.apply.ApplyCommand;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.deploy.DeployCommand;
 import dev.rumor.client.cli.deploy.RolloutCommand;
@@ -11,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// The commands that need only a connection to a daemon.
+/// The commands that need only a connection to a daemon. The module of the jobs adds `apply`.
 public final class ClientCommands {
 
     /// Returns the commands by name. Each command is created only when it is needed.
@@ -25,7 +24,6 @@ public final class ClientCommands {
         commands.put("delete", () -> new DeleteCommand(stdio).spec());
         commands.put("list", () -> new ListCommand(stdio).spec());
         commands.put("watch", () -> new WatchCommand(stdio).spec());
-        commands.put("apply", () -> new ApplyCommand(stdio).spec());
         commands.put("history", () -> new HistoryCommand(stdio).spec());
         commands.put("revert", () -> new RevertCommand(stdio).spec());
         commands.put("export", () -> new ExportCommand(stdio).spec());

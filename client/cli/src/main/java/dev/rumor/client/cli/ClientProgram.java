@@ -6,6 +6,9 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Token;
 import dev.rumor.proto.client.v2.ClientRequest;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -21,6 +24,11 @@ public final class ClientProgram {
 
     /// @param arguments the name of a command in [ClientCommands], and the arguments of the command
     public static void main(String[] arguments) {
+        start(ClientCommands::of, arguments);
+    }
+
+    /// Runs one of these commands as the only task of the process.
+    public static void start(Function<Stdio, Map<String, Supplier<Object>>> commands, String[] arguments) {
         // Otherwise, picocli searches for Groovy, and initialises the classes of converters that no option uses.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
@@ -28,7 +36,7 @@ public final class ClientProgram {
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
-            System.exit(run(HiddenArguments.reveal(arguments)));
+            System.exit(run(commands, HiddenArguments.reveal(arguments)));
         }
     }
 
@@ -55,10 +63,14 @@ public final class ClientProgram {
     }
 
     private static int run(String... arguments) {
+        return run(ClientCommands::of, arguments);
+    }
+
+    private static int run(Function<Stdio, Map<String, Supplier<Object>>> commands, String[] arguments) {
         Stdio stdio = Stdio.system();
         CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
         String name = arguments[0];
-        rumor.addSubcommand(name, ClientCommands.of(stdio).get(name).get());
+        rumor.addSubcommand(name, commands.apply(stdio).get(name).get());
         return CommandLineSetup.configure(rumor, stdio).execute(arguments);
     }
 }
