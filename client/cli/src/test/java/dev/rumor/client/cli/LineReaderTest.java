@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,13 +70,15 @@ class LineReaderTest {
             byte[] input = input(random);
             ByteArrayOutputStream joined = new ByteArrayOutputStream();
             LineReader lines = new LineReader(new SlowInput(input, random), 1 << 20);
+            boolean hasLineFeed = false; // an assertion for each of millions of lines would take seconds
             boolean ready = lines.isReady();
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                assertThat(line).as("seed %d", seed).doesNotContain('\n');
+                hasLineFeed |= new String(line, ISO_8859_1).contains("\n");
                 joined.write(line);
                 joined.write('\n');
                 ready = lines.isReady();
             }
+            assertThat(hasLineFeed).as("a line feed in a line, seed %d", seed).isFalse();
             assertThat(ready).isFalse();
             byte[] expected = input.length == 0 || input[input.length - 1] == '\n' ? input : with(input, '\n');
             assertThat(joined.toByteArray()).as("seed %d", seed).isEqualTo(expected);
