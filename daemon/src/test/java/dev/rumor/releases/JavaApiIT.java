@@ -42,7 +42,7 @@ class JavaApiIT {
     /// `NodeObserver`. A method is internal if its signature contains one of these types.
     static final Pattern INTERNAL_TYPE = Pattern.compile("Ldev/rumor/("
             + "tcp/(?!Address;)|protocol/(?!Settings\\$WhenFull;)"
-            + "|wire/|settings/|host/(RunningNode|QueueLevel))");
+            + "|wire/|settings/|node/AssembledNode;|host/(RunningNode|QueueLevel))");
 
     @ParameterizedTest
     @MethodSource("dev.rumor.releases.Release#earlier")

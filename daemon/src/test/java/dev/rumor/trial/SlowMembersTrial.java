@@ -13,8 +13,8 @@ import dev.rumor.client.Address;
 import dev.rumor.commands.RumorCluster;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
-import dev.rumor.host.TestKeys;
 import dev.rumor.net.Sockets;
+import dev.rumor.node.TestHost;
 import dev.rumor.protocol.Settings;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.log.SlowDisk;
@@ -26,6 +26,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -106,20 +107,20 @@ final class SlowMembersTrial implements Callable<Integer> {
 
     private static TcpHost startWithSlowDisk(Path directory, List<Address> seeds) throws IOException {
         DataDirectory data = DataDirectory.open(directory.resolve("slow"), "slow");
-        return TcpHost.start(new TcpHost.Options(
+        var options = new TcpHost.Options(
                 "slow",
                 "default",
                 new Address("127.0.0.1", 0),
                 null,
                 seeds,
-                PLAN.payload(),
                 1_024,
-                TestKeys.OPTIONS,
+                Optional.empty(),
                 NodeObserver.NONE,
                 (post, loop) -> SlowDisk.store(data, post, loop),
                 bound -> new ProtocolNode(
                         Settings.of("slow", "default", List.of(Sockets.text(bound)), false, "trial"),
-                        new SplittableRandom())));
+                        new SplittableRandom()));
+        return TestHost.start(PLAN.payload(), options).tcp();
     }
 
     /// @return the median rate

@@ -9,6 +9,7 @@ import dev.rumor.client.Finding;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
+import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Examines the cluster for the clients of this node, and answers the queries of other members.
-public final class Doctor {
+public final class Doctor implements NodeFeature {
 
     /// @param state includes the connectivity
     public record Host(
@@ -38,7 +40,8 @@ public final class Doctor {
             Supplier<NodeState> state,
             MemberQueries queries,
             ScheduledExecutorService loop,
-            Optional<ClusterAccess> access) {}
+            Optional<ClusterAccess> access,
+            BooleanSupplier isStopping) {}
 
     /// Clients share a report for this time per member. However many of them ask, this node then receives about 100
     /// answers per second at most.
@@ -171,7 +174,11 @@ public final class Doctor {
                 host.access().flatMap(AccessFindings::state).map(each -> each.answerTo(asked))));
     }
 
+    /// A duplicate continues its examinations, because their reports explain its problem.
+    @Override
     public void close(String reason) {
-        takeClients().keySet().forEach(client -> client.failed(new NodeException(ErrorCode.STOPPED, reason)));
+        if (host.isStopping().getAsBoolean()) {
+            takeClients().keySet().forEach(client -> client.failed(new NodeException(ErrorCode.STOPPED, reason)));
+        }
     }
 }

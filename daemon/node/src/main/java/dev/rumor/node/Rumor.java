@@ -54,7 +54,6 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Settings;
-import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,7 +128,7 @@ public final class Rumor implements AutoCloseable {
     }
 
     /// The internals of the node, for the program `rumor`. They can change in any release.
-    public TcpHost host() {
+    public AssembledNode host() {
         return node.host();
     }
 

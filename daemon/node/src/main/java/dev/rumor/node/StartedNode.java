@@ -3,6 +3,7 @@ package dev.rumor.node;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.Address;
 import dev.rumor.client.security.Token;
+import dev.rumor.doctor.Doctor;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
@@ -52,30 +53,32 @@ final class StartedNode {
     private static final int MIN_RUN_COST = Run.RUN_OVERHEAD_BYTES + Run.RECORD_OVERHEAD_BYTES;
 
     private final Config config;
-    private final TcpHost host;
+    private final AssembledNode host;
     private final EmbeddedSession session;
     private final CompletableFuture<Void> ended;
     private final Logger log;
 
-    private StartedNode(Config config, TcpHost host, NodeObserver observer) {
+    private StartedNode(Config config, AssembledNode host, NodeObserver observer) {
         this.config = config;
         this.host = host;
         this.session = host.api().openEmbedded();
         this.log = LoggerFactory.getLogger("rumor." + config.name());
         HealthLog health = new HealthLog(log, InstantSource.system());
-        health.start(host.loop(), host::sampleState);
-        this.ended = host.ended().whenComplete((done, failure) -> health.close());
+        Doctor doctor = host.api().doctor();
+        // The samples of this periodic check also show the doctor how old the records are.
+        health.start(host.loop(), () -> host.tcp().onLoop(doctor::observe));
+        this.ended = host.tcp().ended().whenComplete((done, failure) -> health.close());
         if (!config.isSecured()) {
             Config.warnIfReachable(address(), log);
         }
-        if (host.address().getAddress().isAnyLocalAddress()) {
-            log.info("advertising {}", String.join(" and ", host.advertised()));
+        if (host.tcp().address().getAddress().isAnyLocalAddress()) {
+            log.info("advertising {}", String.join(" and ", host.tcp().advertised()));
         }
         warnIfHeapIsSmall();
         observer.catalogOpened(session.services()::current);
         observer.rolloutsOpened(host.api()::rolloutCounts);
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
-        observer.doctorOpened(host::failingWatchers, host::invalidFiles, host::deletionsRemembered);
+        observer.doctorOpened(doctor::failingWatchers, doctor::invalidFiles, doctor::deletionsRemembered);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
@@ -138,7 +141,7 @@ final class StartedNode {
         }
     }
 
-    private static TcpHost startHost(
+    private static AssembledNode startHost(
             Config config,
             BiFunction<Consumer<Event>, Executor, Store> store,
             NodeObserver observer,
@@ -153,21 +156,22 @@ final class StartedNode {
                 config.get(NodeSettings.LISTEN),
                 security,
                 config.get(NodeSettings.SEEDS),
-                config.maxPayload(),
                 config.get(NodeSettings.MAX_CLIENTS),
-                config.keys(),
+                config.dataDir(),
                 observer,
                 store,
                 bound -> new ProtocolNode(
                         adjust.apply(config.settings(bound)), randomGenerator(), signatures, MemberDetails.of(config)));
-        return TcpHost.start(
+        return NodeAssembly.start(new NodeAssembly.Options(
                 options,
+                config.maxPayload(),
+                config.keys(),
                 config.find(NodeSettings.MERGE_RESTORED).orElse(""),
                 new ServiceEngine.Options(
                         config.dataDir(),
                         config.get(NodeSettings.TAG),
                         config.get(NodeSettings.CHECK_NETWORKS),
-                        config.get(NodeSettings.CHECK_SCRIPTS)));
+                        config.get(NodeSettings.CHECK_SCRIPTS))));
     }
 
     private static RandomGenerator randomGenerator() {
@@ -208,7 +212,7 @@ final class StartedNode {
         return config;
     }
 
-    TcpHost host() {
+    AssembledNode host() {
         return host;
     }
 
@@ -222,7 +226,7 @@ final class StartedNode {
 
     Address address() {
         return new Address(
-                config.get(NodeSettings.LISTEN).host(), host.address().getPort());
+                config.get(NodeSettings.LISTEN).host(), host.tcp().address().getPort());
     }
 
     CompletableFuture<?> ready() {

@@ -40,7 +40,7 @@ record AccessRequests(NodeRequests parts, Principal client) {
     /// A lone node raises its version, so that no release without revocations can join it or open its directory.
     void change(List<AccessStatement> statements, String revokedName, Answer<AccessResult> answer) {
         NodeSecurity security = requireAdmin();
-        ClusterAccess access = parts.node().access().orElseThrow();
+        ClusterAccess access = parts.access().orElseThrow();
         Runnable submit = () -> access.submit(new AccessCodec.Submission(statements, revokedName), answer::succeeded);
         answer.runOnLoop(() -> {
             requireReady(parts.node().view().state().status(), security);

@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.Callback;
+import dev.rumor.host.NodeLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -15,6 +15,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
+import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -37,7 +37,7 @@ final class BackupRequests implements BackupStream {
     }
 
     private void open(Answer<BackupPart> answer) {
-        var statements = parts.node().access().map(ClusterAccess::forBackup).orElse(List.of());
+        var statements = parts.access().map(ClusterAccess::forBackup).orElse(List.of());
         BackupSource opened =
                 new BackupSource(parts.keys(), statements, parts.node().view().name(), this::runOnLoop);
         if (!source.complete(opened)) {

@@ -8,6 +8,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.host.Callback;
+import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;

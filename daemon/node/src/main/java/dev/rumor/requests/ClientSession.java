@@ -278,7 +278,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
     public Optional<WatcherState> openWatcherState(String name, boolean repeats, boolean isJob) {
         Rights rights = keys.client().rights();
         return rights.watchDenial("").isEmpty() || rights.discoverDenial("").isEmpty()
-                ? Optional.of(parts.node().doctor().watchers().open(name, repeats, isJob))
+                ? Optional.of(parts.doctor().watchers().open(name, repeats, isJob))
                 : Optional.empty();
     }
 

@@ -25,7 +25,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
 
     void examine(Answer<DoctorReport> answer) {
         boolean isAdmin = client.rights().isAdmin();
-        answer.runOnLoop(() -> answer.onCancel(parts.node().doctor().examine(isAdmin, answer)));
+        answer.runOnLoop(() -> answer.onCancel(parts.doctor().examine(isAdmin, answer)));
     }
 
     void leave(Duration within, Answer<String> answer) {

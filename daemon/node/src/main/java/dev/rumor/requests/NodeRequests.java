@@ -1,11 +1,14 @@
 package dev.rumor.requests;
 
+import dev.rumor.access.ClusterAccess;
 import dev.rumor.api.Authenticator;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
+import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
+import dev.rumor.host.NodeLoop;
 import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.records.RequestHandler;
@@ -20,6 +23,8 @@ import org.slf4j.Logger;
 
 /// The parts of a running node that all its sessions share.
 ///
+/// @param doctor belongs to the event loop, unless a method says otherwise
+/// @param access empty without security; belongs to the event loop
 /// @param security null if the node does not use security
 /// @param commitLag belongs to the event loop
 public record NodeRequests(
@@ -29,6 +34,8 @@ public record NodeRequests(
         KeyValues keys,
         ServiceEngine services,
         LocalRollouts rollouts,
+        Doctor doctor,
+        Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,
         int maxPayload,
         CommitLag commitLag,

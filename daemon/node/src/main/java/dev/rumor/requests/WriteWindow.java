@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.host.NodeLoop;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Limits the writes of the application that the node has not stored yet. A thread that writes faster than the

@@ -2,6 +2,7 @@ package dev.rumor.rollouts;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.host.KeyMapper;
+import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.net.Loops;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Gives the rollouts of the replica the gates of this member, and the tags of all members.
-public final class LocalRollouts implements RolloutAccess.Local {
+public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
 
     private record Parts(
             RolloutAccess access,
@@ -107,11 +108,22 @@ public final class LocalRollouts implements RolloutAccess.Local {
         return parts().turns();
     }
 
+    @Override
+    public void start() {
+        localUsers.start(loop);
+    }
+
+    @Override
     public void close(String reason) {
         isClosed = true;
         monitor().close(reason);
         parts().questions().close();
         turns().close();
+    }
+
+    @Override
+    public void awaitEnd() {
+        localUsers.close();
     }
 
     // --- users

@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.host.keys.OwnedEntries.Value;
 import dev.rumor.host.watch.SerialExecutor;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Passes the system entries and the member list of a node to its catalogue and to its own registrations.
-public final class ServiceEngine {
+public final class ServiceEngine implements NodeFeature {
 
     /// @param dataDir empty if the node keeps nothing on disk
     /// @param checkNetworks the networks to which checks may connect, in addition to this host
@@ -151,6 +152,7 @@ public final class ServiceEngine {
     }
 
     /// Stops the checks, and fails the requests that wait for a change.
+    @Override
     public void close(String reason) {
         catalog.close(new NodeException(ErrorCode.STOPPED, reason));
         isClosed = true;
@@ -158,6 +160,7 @@ public final class ServiceEngine {
     }
 
     /// Waits for scripts and the disk after [#close], so do not call it on the event loop.
+    @Override
     public void awaitEnd() {
         local.stopScripts();
         evidence.awaitEnd();

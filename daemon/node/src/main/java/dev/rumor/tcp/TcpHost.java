@@ -1,18 +1,13 @@
 package dev.rumor.tcp;
 
-import dev.rumor.access.ClusterAccess;
-import dev.rumor.api.FileProblem;
+import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
-import dev.rumor.doctor.Doctor;
 import dev.rumor.host.ApiMapper;
-import dev.rumor.host.Callback;
-import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
-import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.NodeView;
@@ -20,9 +15,11 @@ import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
-import dev.rumor.host.keys.KeyValues;
-import dev.rumor.host.keys.OwnLineage;
-import dev.rumor.host.keys.RolloutAccess;
+import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.host.feature.FeatureList;
+import dev.rumor.host.feature.HostedKeys;
+import dev.rumor.host.feature.HostedLineage;
+import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.net.CheckProbe;
@@ -36,13 +33,7 @@ import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.query.MemberQueries;
-import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.requests.NodeLoop;
-import dev.rumor.requests.NodeRequests;
-import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DiskTask;
 import dev.rumor.storage.log.Store;
 import dev.rumor.tcp.channel.Channels;
@@ -69,7 +60,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -90,16 +80,18 @@ import org.slf4j.LoggerFactory;
 /// [#handle] passes each event to the node and performs the effects that the node returns. When an effect has a
 /// result, for example when a record is stored, the result is posted to the event loop as a new event.
 ///
-/// This class is internal, and can change in any release. Requests reach the node only through [#api].
-public final class TcpHost implements NodeLoop {
+/// The owner of a host calls [#open], creates the features, and passes them to [#start]. If one of these steps fails,
+/// the owner calls [#abandon].
+///
+/// This class is internal, and can change in any release.
+public final class TcpHost implements FeatureHost {
 
     /// @param cluster name of the cluster, to which cursors belong
     /// @param listen the address for peers and clients; with port 0, the system chooses the port
     /// @param security null if the node does not use security
     /// @param seeds addresses of nodes through which this node joins the cluster
-    /// @param maxPayload maximum size of a payload that clients can broadcast at this node, in bytes
     /// @param maxClients maximum number of connected clients
-    /// @param keys the limits for keys and values
+    /// @param dataDir empty if the node keeps nothing on disk
     /// @param store creates the store; its arguments are the receiver of the store's events and the event loop
     /// @param node creates the node; its argument is the address on which the host listens
     public record Options(
@@ -108,16 +100,26 @@ public final class TcpHost implements NodeLoop {
             Address listen,
             NodeSecurity security,
             List<Address> seeds,
-            int maxPayload,
             int maxClients,
-            KeyValues.Options keys,
+            Optional<Path> dataDir,
             NodeObserver observer,
             BiFunction<Consumer<Event>, Executor, Store> store,
             Function<InetSocketAddress, ProtocolNode> node) {
 
-        Logger log() {
+        public Logger log() {
             return LoggerFactory.getLogger("rumor." + name);
         }
+    }
+
+    /// A host passes through all phases, in this order.
+    private enum Phase {
+        RUNNING,
+        SENDING_LAST_MESSAGES,
+        CLOSING_CONNECTIONS,
+        /// The event for the last peer can arrive after its connection is closed.
+        AWAITING_LAST_EVENTS,
+        /// The node gets no more events. Another thread closes the store.
+        CLOSED
     }
 
     /// Maximum size of the records that wait for the disk. Above this limit, the host stops reading from all
@@ -132,6 +134,7 @@ public final class TcpHost implements NodeLoop {
 
     private final Options options;
     private final Logger log;
+    private final EventLoops loops;
     private final EventLoop loop;
     private final RateLimitedLog warnings;
     private final DropCounter drops;
@@ -152,15 +155,10 @@ public final class TcpHost implements NodeLoop {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private ProtocolNode node;
     private SavedIdentity identity;
-    private OwnLineage lineage;
-    private LocalRollouts rollouts;
-    private KeyValues keys;
+    private HostedKeys keys;
+    private FeatureList features;
     private NodeView view;
-    private NodeRequests api;
-    private MemberQueries queries;
-    private Doctor doctor;
-    /// Null without security.
-    private ClusterAccess access;
+    private NodeApi api;
     private InetSocketAddress address;
 
     /// Each connection of a client begins with a request for this value, which must not wait for the event loop.
@@ -196,14 +194,11 @@ public final class TcpHost implements NodeLoop {
     private boolean handling;
     private boolean hasInternalError;
 
-    // A host stops in steps: the node sends its last messages, the connections are closed, and the store is closed.
-    private boolean stopping;
-    private boolean closingConnections;
-    private boolean connectionsClosed;
-    private boolean closed;
+    private Phase phase = Phase.RUNNING;
     private RumorException failure;
 
-    private TcpHost(Options options, EventLoops loops) {
+    public TcpHost(Options options) {
+        this.loops = EventLoops.acquire();
         this.options = options;
         this.log = options.log();
         this.waitsForSeeds = !options.seeds().isEmpty();
@@ -229,103 +224,44 @@ public final class TcpHost implements NodeLoop {
                 new PeerManager.Options(options.name(), options.cluster(), options.seeds(), options.security(), log);
         this.peers = new PeerManager(new ForPeers(), ofPeers, channels, accepted, peerConnections);
         var ofClients = new ClientConnections.Options(options.maxClients(), options.observer(), log);
-        this.clients = new ClientConnections(this::api, this::post, ofClients, accepted);
+        this.clients = new ClientConnections(() -> api, this::post, ofClients, accepted);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
         store.setFaultListener(this::diskChanged);
     }
 
-    /// Binds the port and opens the store. The node then starts in the background, see [#ready].
+    /// Binds the port, creates the node and opens the store. Returns the saved state.
     ///
     /// @throws IOException with a sentence for the user if the host cannot listen on the address
-    public static TcpHost start(Options options) throws IOException {
-        return start(options, "", ServiceEngine.Options.DEFAULT);
+    public Event.Started open() throws IOException {
+        address = listener.bind(options.listen(), this::acceptPeer, clients::accepted);
+        admitLocalCommands();
+        identity = new SavedIdentity(options.dataDir(), log);
+        node = options.node().apply(address);
+        return store.open(System.currentTimeMillis());
     }
 
-    /// Like [#start(Options)], with settings for services.
+    /// Starts the node in the background, see [#ready].
     ///
-    /// @param mergedRestore the setting `merge-restored`, or an empty string
-    public static TcpHost start(Options options, String mergedRestore, ServiceEngine.Options services)
-            throws IOException {
-        EventLoops loops = EventLoops.acquire();
-        TcpHost host = new TcpHost(options, loops);
-        try {
-            host.address = host.listener.bind(options.listen(), host::acceptPeer, host.clients::accepted);
-            host.admitLocalCommands();
-            host.identity = new SavedIdentity(options.keys().history().directory(), host.log);
-            host.node = options.node().apply(host.address);
-            host.queries = host.newQueries();
-            Event.Started started = host.store.open(System.currentTimeMillis());
-            host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
-            host.keys = new KeyValues(
-                    options.keys(), started, host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
-            host.view = new NodeView(host.node, host.store, host.keys, () -> !host.peerConnections.isEmpty());
-            host.lineage = new OwnLineage(options.keys().history().directory(), mergedRestore, host.keys, host.log);
-            CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
-            host.api = new NodeRequests(
-                    host,
-                    host.requests,
-                    host.subscriptions,
-                    host.keys,
-                    new ServiceEngine(
-                            options.name(),
-                            services,
-                            host.node.settings().restartGrace(),
-                            host.keys.owned(),
-                            probe,
-                            host.log),
-                    host.rollouts,
-                    options.security(),
-                    options.maxPayload(),
-                    new CommitLag(System::nanoTime),
-                    options.keys().history().logsChanges(),
-                    host.log);
-            host.access = options.security() == null ? null : host.newAccess();
-            host.doctor = host.newDoctor(services.dataDir());
-            host.rollouts.connect(host.keys, host.api.services(), host.queries);
-            services.dataDir().ifPresent(directory -> host.loadUsers(directory, started));
-            host.api.services().local().declareOwnPort(host.address);
-            options.observer().ownPorts().forEach(host.api.services().local()::declareOwnPort);
-            host.post(() -> host.startNode(started));
-            return host;
-        } catch (IOException | RuntimeException failed) {
-            host.listener.stopAccepting();
-            if (host.keys != null) {
-                host.keys.awaitEnd();
-            }
-            host.store.close();
-            EventLoops.release();
-            throw failed;
-        }
+    /// @param started the result of [#open]
+    /// @param api serves the clients
+    public void start(Event.Started started, HostedKeys keys, List<NodeFeature> features, NodeApi api) {
+        this.keys = keys;
+        this.features = new FeatureList(features, log);
+        this.view = new NodeView(node, store, keys.health(), () -> !peerConnections.isEmpty());
+        this.api = api;
+        post(() -> startNode(started));
     }
 
-    private void loadUsers(Path directory, Event.Started started) {
-        boolean hasKeys = keys.watchers().shown().stream("").findAny().isPresent();
-        rollouts.localUsers().load(directory, started, hasKeys, log);
-    }
-
-    private MemberQueries newQueries() {
-        NodeSignatures signatures = security()
-                .map(each -> new NodeSignatures(each, options.cluster()))
-                .orElse(null);
-        return new MemberQueries(new LoopQueryHost(node, peerConnections::send, loop, signatures));
-    }
-
-    private ClusterAccess newAccess() throws IOException {
-        var parts = new ClusterAccess.Host(
-                queries,
-                peerConnections::send,
-                loop,
-                node::status,
-                keys::isSynchronised,
-                text -> drops.add(DropReason.INVALID_PEER_MESSAGE, text));
-        return new ClusterAccess(parts, options.security(), options.keys().history());
-    }
-
-    private Doctor newDoctor(Optional<Path> dataDir) {
-        Doctor.Host parts = new Doctor.Host(options.name(), view::stateWithConnectivity, queries, loop, access());
-        return new Doctor(parts, keys, security(), dataDir, log);
+    /// Closes a host that has not started.
+    ///
+    /// @param closeFiles runs before the store unlocks the directory
+    public void abandon(Runnable closeFiles) {
+        listener.stopAccepting();
+        closeFiles.run();
+        store.close();
+        EventLoops.release();
     }
 
     private void acceptPeer(Channel channel) {
@@ -342,94 +278,91 @@ public final class TcpHost implements NodeLoop {
         }
     }
 
-    private KeyValues.Node keyNode() {
-        return new KeyValues.Node() {
-            @Override
-            public void handle(Event event) {
-                TcpHost.this.handle(event);
-            }
-
-            @Override
-            public void send(long link, Message message) {
-                peerConnections.send(List.of(link), message);
-            }
-
-            @Override
-            public void warn(String text) {
-                warnings.log(text);
-            }
-
-            @Override
-            public RolloutAccess.Local rollouts() {
-                return rollouts;
-            }
-
-            @Override
-            public boolean isSecure() {
-                return options.security() != null;
-            }
-
-            @Override
-            public void dropped(DropReason reason, String text) {
-                drops.add(reason, text);
-            }
-
-            @Override
-            public Status status() {
-                return node.status();
-            }
-
-            @Override
-            public List<String> silentSeeds() {
-                return peers.silentSeeds();
-            }
-
-            @Override
-            public boolean isLivenessKnown() {
-                return node.isLivenessKnown();
-            }
-
-            @Override
-            public boolean isLogWritable() {
-                return node.diskProblem().isEmpty();
-            }
-
-            @Override
-            public long nanos() {
-                return now();
-            }
-        };
-    }
-
     private void startNode(Event.Started started) {
         handle(started);
         hasStarted = true;
-        rollouts.localUsers().start(loop);
         if (lastDiskChange != null) {
             handle(lastDiskChange);
         }
         identity.loaded().ifPresent(this::handle);
-        node.knownMembers().ifPresent(lineage::start);
-        access().ifPresent(ClusterAccess::start);
+        if (options.security() != null) {
+            // The links follow new credentials before the features do.
+            options.security().onReload(() -> post(peers::credentialsChanged));
+        }
+        try {
+            features.start();
+        } catch (RuntimeException | Error bug) {
+            log.error("internal error, stopping the node", bug);
+            stopAfter(bug);
+            return;
+        }
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
             options.security().onChange(clients::closeRevoked);
-            options.security().onReload(() -> {
-                post(peers::credentialsChanged);
-                post(access::filesChanged);
-            });
             Runnable refresh =
                     new DiskTask("rumor-credentials", () -> options.security().refresh(log));
             refresh.run();
-            Future<?> reload = PeriodicChecks.start(loop, () -> {
-                refresh.run();
-                if (!stopping) {
-                    access.check();
-                }
-            });
+            Future<?> reload = PeriodicChecks.start(loop, refresh);
             ended.whenComplete((done, problem) -> reload.cancel(false));
         }
+    }
+
+    // --- for the features
+
+    @Override
+    public ProtocolNode node() {
+        return node;
+    }
+
+    @Override
+    public Store store() {
+        return store;
+    }
+
+    @Override
+    public Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    @Override
+    public RequestHandler requests() {
+        return requests;
+    }
+
+    @Override
+    public void send(List<Long> links, Message message) {
+        peerConnections.send(links, message);
+    }
+
+    @Override
+    public void warn(String text) {
+        warnings.log(text);
+    }
+
+    @Override
+    public void dropped(DropReason reason, String text) {
+        drops.add(reason, text);
+    }
+
+    @Override
+    public List<String> silentSeeds() {
+        return peers.silentSeeds();
+    }
+
+    @Override
+    public boolean isStopping() {
+        return phase != Phase.RUNNING;
+    }
+
+    @Override
+    public boolean hasInternalError() {
+        return hasInternalError;
+    }
+
+    /// The probe opens its connections on an event loop for clients.
+    public CheckProbe newProbe() {
+        return new CheckProbe(loops.forClients(), loops.transport.clientChannel());
     }
 
     // --- for the application, on any thread
@@ -442,33 +375,6 @@ public final class TcpHost implements NodeLoop {
     /// The addresses at which other nodes look for this one.
     public List<String> advertised() {
         return node.settings().addresses();
-    }
-
-    /// See [Doctor#addFileCheck].
-    public void addFileCheck(Supplier<List<FileProblem>> check) {
-        doctor.addFileCheck(check);
-    }
-
-    public int failingWatchers() {
-        return doctor.failingWatchers();
-    }
-
-    public double deletionsRemembered() {
-        return doctor.deletionsRemembered();
-    }
-
-    /// See [Doctor#invalidFiles].
-    public double invalidFiles() {
-        return doctor.invalidFiles();
-    }
-
-    /// Empty if the node does not use security.
-    public Optional<NodeSecurity> security() {
-        return Optional.ofNullable(options.security());
-    }
-
-    public NodeRequests api() {
-        return api;
     }
 
     @Override
@@ -499,11 +405,6 @@ public final class TcpHost implements NodeLoop {
 
     public CompletableFuture<NodeState> state() {
         return onLoop(view::stateWithConnectivity);
-    }
-
-    /// Like [#state], for the one periodic check whose samples show the doctor how old the records are.
-    public CompletableFuture<NodeState> sampleState() {
-        return onLoop(doctor::observe);
     }
 
     public CompletableFuture<List<QueueLevel>> queues() {
@@ -543,7 +444,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     /// Runs a task on the event loop after the current event. The future receives the result of the task.
-    private <T> CompletableFuture<T> onLoop(Supplier<T> task) {
+    public <T> CompletableFuture<T> onLoop(Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (!tryPost(() -> result.completeAsync(task, Runnable::run))) {
             result.completeExceptionally(RumorException.of(ErrorCode.STOPPED, STOPPED));
@@ -560,11 +461,12 @@ public final class TcpHost implements NodeLoop {
     // --- events and effects
 
     /// Passes one event to the node and performs its effects in their order. Runs on the event loop.
-    void handle(Event event) {
+    @Override
+    public void handle(Event event) {
         if (handling) {
             throw new IllegalStateException(event + " occurred while another event was handled");
         }
-        if (hasInternalError || closed) {
+        if (hasInternalError || phase == Phase.CLOSED) {
             return;
         }
         try {
@@ -580,30 +482,23 @@ public final class TcpHost implements NodeLoop {
             scheduleFlush(effects);
             for (Effect effect : effects) {
                 perform(effect, event);
-                keys.effectPerformed(effect instanceof Effect.Trim trim ? subscriptions.limit(trim, node) : effect);
+                keys.effectPerformed(effect);
             }
-            keys.owned().eventHandled(event, effects, node.membersVersion());
-            if (event instanceof Event.Received(long link, Message message)) {
-                queries.received(link, message);
-            }
-            if (access != null && hasStarted) {
-                access.eventHandled(event);
-            }
+            features.eventHandled(event, effects);
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
                 versions = ApiMapper.versions(view.state());
             }
         } catch (RuntimeException | Error bug) {
             log.error("internal error, stopping the node; event: {}", event, bug);
-            hasInternalError = true;
-            post(() -> stop(RumorException.failed("internal error: " + bug)));
+            stopAfter(bug);
         } finally {
             handling = false;
         }
         updateDiskProblem();
         updateBackpressure();
         reportSynchronisation();
-        if (stopping) {
+        if (isStopping()) {
             post(this::closeConnectionsIfIdle);
         }
     }
@@ -653,7 +548,8 @@ public final class TcpHost implements NodeLoop {
             }
             case Effect.Ready open -> {
                 requests.setReady(true);
-                completeReadyWithKeys(open.origin());
+                // After a failure, the end of the stop completes the future.
+                keys.whenUsable(() -> ready.complete(open.origin()));
             }
             case Effect.Stop stop -> post(() -> stop(RumorException.failed(stop.reason())));
             case Effect.SetAlarm set -> alarm.set(set.time());
@@ -705,9 +601,7 @@ public final class TcpHost implements NodeLoop {
     private void accept(Effect.Accept effect) {
         peers.accept(effect);
         identity.accepted();
-        if (access != null && node.knownMembers().orElseThrow().supports(effect.link(), ClusterVersion.V0_5)) {
-            access.linked(effect.link(), effect.name());
-        }
+        features.linked(effect.link(), effect.name());
     }
 
     /// The keys and services of a duplicate would never change again, so its clients must use another node.
@@ -722,13 +616,6 @@ public final class TcpHost implements NodeLoop {
             subscriptions.refuse(refusal);
             ready.completeExceptionally(reason);
         });
-    }
-
-    private void completeReadyWithKeys(Origin origin) {
-        // After a failure, the end of the stop completes the future.
-        Callback<Void> usable = Callback.of(none -> ready.complete(origin), stopped -> {});
-        keys.whenWritable(usable);
-        keys.whenReadable(Map.of(), usable); // a node with a gap in its own log serves only reads while it is alone
     }
 
     /// A peer says whether a client waits for the receipts of its runs.
@@ -800,7 +687,8 @@ public final class TcpHost implements NodeLoop {
     }
 
     /// The clock of the node: nanoseconds since [#startNanos].
-    private long now() {
+    @Override
+    public long now() {
         return System.nanoTime() - startNanos;
     }
 
@@ -869,16 +757,6 @@ public final class TcpHost implements NodeLoop {
         return view;
     }
 
-    @Override
-    public Doctor doctor() {
-        return doctor;
-    }
-
-    @Override
-    public Optional<ClusterAccess> access() {
-        return Optional.ofNullable(access);
-    }
-
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.
     private List<QueueLevel> queuesNow(ClientConnections.Usage ofClients) {
         long unanswered = ofClients.maxUnansweredBytes();
@@ -902,10 +780,19 @@ public final class TcpHost implements NodeLoop {
 
     // --- shutdown
 
+    private void stopAfter(Throwable bug) {
+        hasInternalError = true;
+        post(() -> stop(internalError(bug)));
+    }
+
+    private static RumorException internalError(Throwable bug) {
+        return RumorException.failed("internal error: " + bug);
+    }
+
     /// @param reason the problem that stops the node, or null if the user stops it
     private void stop(RumorException reason) {
-        if (!stopping) {
-            stopping = true;
+        if (phase == Phase.RUNNING) {
+            phase = Phase.SENDING_LAST_MESSAGES;
             failure = reason;
             listener.stopAccepting();
             peers.stop();
@@ -921,18 +808,18 @@ public final class TcpHost implements NodeLoop {
     /// Closes the connections if the node has failed, or if all broadcasts are answered and the linked peers
     /// have received them.
     private void closeConnectionsIfIdle() {
-        if (stopping && (failure != null || !requests.hasUnstoredBroadcasts() && node.isIdle())) {
+        if (isStopping() && (failure != null || !requests.hasUnstoredBroadcasts() && node.isIdle())) {
             closeConnections();
         }
     }
 
     private void closeConnections() {
-        if (!closingConnections) {
-            closingConnections = true;
+        if (phase == Phase.SENDING_LAST_MESSAGES) {
+            phase = Phase.CLOSING_CONNECTIONS;
             requests.endWaits();
             var peersClosed = peers.closeAll();
             clients.closeAll(() -> peersClosed.addListener(done -> {
-                connectionsClosed = true;
+                phase = Phase.AWAITING_LAST_EVENTS;
                 finishStopIfDisconnected();
             }));
         }
@@ -940,38 +827,27 @@ public final class TcpHost implements NodeLoop {
 
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
-        keys.close(reason.getMessage(), !hasInternalError);
-        if (stopping) {
-            doctor.close(reason.getMessage());
-        }
-        rollouts.close(reason.getMessage());
-        api.services().close(reason.getMessage());
+        features.close(reason.getMessage());
         subscriptions.close();
     }
 
-    /// Completes [#ended] if all connections are closed and the node has received all their events. The event
-    /// for the last peer can arrive after its connection is closed.
+    /// Completes [#ended] if all connections are closed and the node has received all their events.
     private void finishStopIfDisconnected() {
-        if (connectionsClosed && peerConnections.isEmpty() && !closed) {
-            closed = true;
+        if (phase == Phase.AWAITING_LAST_EVENTS && peerConnections.isEmpty()) {
+            phase = Phase.CLOSED;
             alarm.cancel();
             RumorException reason = failure == null ? RumorException.of(ErrorCode.STOPPED, STOPPED) : failure;
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
-                api.services().awaitEnd();
                 identity.awaitEnd();
-                access().ifPresent(ClusterAccess::awaitEnd);
-                rollouts.localUsers().close();
-                keys.awaitEnd(); // the store unlocks the directory
+                Optional<Throwable> bug = features.awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();
                 ready.completeExceptionally(reason);
-                if (failure == null) {
-                    ended.complete(null);
-                } else {
-                    ended.completeExceptionally(failure);
-                }
+                Optional.ofNullable(failure)
+                        .or(() -> bug.map(TcpHost::internalError))
+                        .ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null));
             });
         }
     }
@@ -1009,8 +885,8 @@ public final class TcpHost implements NodeLoop {
         }
 
         @Override
-        public OwnLineage lineage() {
-            return lineage;
+        public HostedLineage lineage() {
+            return keys.lineage();
         }
 
         @Override
@@ -1026,7 +902,7 @@ public final class TcpHost implements NodeLoop {
                         .filter(each -> each.reachability() != Status.Reachability.ABSENT)
                         .count();
             }
-            return keys.whyNotReady().isPresent() ? 0 : presentMembers;
+            return keys.isUnavailable() ? 0 : presentMembers;
         }
     }
 }

@@ -3,7 +3,7 @@
 ///
 /// | Class | Purpose |
 /// |---|---|
-/// | `TcpHost` | connects all parts, passes events to the node and performs its effects |
+/// | `TcpHost` | passes events to the node and its features, and performs the effects |
 /// | `Listener` | accepts connections |
 /// | `ProtocolDetector` | reads the first four bytes, and passes the connection to `peers` or `clients` |
 /// | `Alarm` | the timer of the node |

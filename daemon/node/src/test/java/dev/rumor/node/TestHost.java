@@ -2,7 +2,10 @@ package dev.rumor.node;
 
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
+import dev.rumor.host.TestKeys;
+import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Event;
+import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.log.Store;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
@@ -12,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// Starts nodes that use a store of the test instead of a real one.
+/// Starts nodes that use a store or a protocol of the test instead of a real one.
 public final class TestHost {
 
     private TestHost() {}
@@ -21,17 +24,27 @@ public final class TestHost {
     public static TcpHost start(Map<String, String> settings, BiFunction<Consumer<Event>, Executor, Store> store)
             throws IOException {
         Config config = Config.of(settings);
-        return TcpHost.start(new TcpHost.Options(
+        var tcp = new TcpHost.Options(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
                 config.get(NodeSettings.LISTEN),
                 null,
                 config.get(NodeSettings.SEEDS),
-                config.maxPayload(),
                 1_024,
-                config.keys(),
+                config.dataDir(),
                 NodeObserver.NONE,
                 store,
-                bound -> new ProtocolNode(config.settings(bound), new SecureRandom())));
+                bound -> new ProtocolNode(config.settings(bound), new SecureRandom()));
+        return NodeAssembly.start(options(tcp, config.maxPayload(), config.keys()))
+                .tcp();
+    }
+
+    /// Starts a node whose features keep nothing on disk.
+    public static AssembledNode start(int maxPayload, TcpHost.Options tcp) throws IOException {
+        return NodeAssembly.start(options(tcp, maxPayload, TestKeys.OPTIONS));
+    }
+
+    static NodeAssembly.Options options(TcpHost.Options tcp, int maxPayload, KeyValues.Options keys) {
+        return new NodeAssembly.Options(tcp, maxPayload, keys, "", ServiceEngine.Options.DEFAULT);
     }
 }

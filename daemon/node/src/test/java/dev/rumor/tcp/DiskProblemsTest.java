@@ -17,20 +17,25 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
-import dev.rumor.host.TestKeys;
+import dev.rumor.node.AssembledNode;
+import dev.rumor.node.TestHost;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.liveness.Timing;
+import dev.rumor.requests.NodeRequests;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.TestDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -48,6 +53,7 @@ class DiskProblemsTest {
             ServiceDefinition.of("web", 80).withCheck(CheckDefinition.ttl(Duration.ofDays(1)));
 
     private final List<TcpHost> hosts = new ArrayList<>();
+    private final Map<TcpHost, NodeRequests> apis = new HashMap<>();
     private final AtomicInteger timesPaused = new AtomicInteger();
     private SlowStore store;
     private UnaryOperator<Settings> adjust = UnaryOperator.identity();
@@ -205,7 +211,7 @@ class DiskProblemsTest {
         software = "0.4.0";
         TcpHost host = slowHost();
         host.post(store::stopDelaying);
-        Services services = host.api().openEmbedded().services();
+        Services services = apis.get(host).openEmbedded().services();
         services.register(WEB).join();
         host.post(store::startDelaying);
 
@@ -226,7 +232,7 @@ class DiskProblemsTest {
         software = "0.4.0";
         TcpHost host = slowHost();
         host.post(store::stopDelaying);
-        Services services = host.api().openEmbedded().services();
+        Services services = apis.get(host).openEmbedded().services();
         services.register(WEB).join();
         host.post(store::startDelaying);
         assertThat(services.deregister("web").join()).isTrue();
@@ -242,7 +248,7 @@ class DiskProblemsTest {
         software = "0.4.0";
         TestDisk disk = new TestDisk("sick", 1);
         TcpHost host = host("sick", List.of(), disk::openStore);
-        Services services = host.api().openEmbedded().services();
+        Services services = apis.get(host).openEmbedded().services();
         services.register(WEB).join();
         services.updateCheck("service:web", CheckStatus.PASSING, "").join();
         services.maintenance("web", true, "").join();
@@ -260,7 +266,7 @@ class DiskProblemsTest {
                 .containsExactly("service:web CRITICAL");
     }
 
-    private static boolean canBroadcast(TcpHost host) {
+    private boolean canBroadcast(TcpHost host) {
         return broadcast(host, 1).handle((range, refused) -> refused == null).join();
     }
 
@@ -272,8 +278,8 @@ class DiskProblemsTest {
                 .size();
     }
 
-    private static CompletableFuture<Acknowledgement> broadcast(TcpHost host, int bytes) {
-        return host.api().openEmbedded().broadcast("", new byte[bytes], Wait.local());
+    private CompletableFuture<Acknowledgement> broadcast(TcpHost host, int bytes) {
+        return apis.get(host).openEmbedded().broadcast("", new byte[bytes], Wait.local());
     }
 
     private static RumorClient connect(TcpHost host) throws IOException {
@@ -297,15 +303,14 @@ class DiskProblemsTest {
                 timesPaused.incrementAndGet();
             }
         };
-        TcpHost host = TcpHost.start(new TcpHost.Options(
+        var options = new TcpHost.Options(
                 name,
                 "test",
                 new Address("127.0.0.1", 0),
                 null,
                 seeds,
-                1 << 20,
                 1_024,
-                TestKeys.OPTIONS,
+                Optional.empty(),
                 observer,
                 storeFactory,
                 bound -> {
@@ -313,7 +318,10 @@ class DiskProblemsTest {
                     return new ProtocolNode(
                             adjust.apply(Settings.of(name, "test", addresses, !seeds.isEmpty(), software)),
                             new SplittableRandom(name.hashCode()));
-                }));
+                });
+        AssembledNode node = TestHost.start(1 << 20, options);
+        TcpHost host = node.tcp();
+        apis.put(host, node.api());
         hosts.add(host);
         return host;
     }

@@ -10,7 +10,7 @@ import dev.rumor.host.LinkedHostContract;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
-import dev.rumor.host.TestKeys;
+import dev.rumor.node.TestHost;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Absence;
@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -271,18 +272,18 @@ class TcpHostTest extends LinkedHostContract {
     }
 
     private TcpHost host(ProtocolNode node, List<Address> seeds, Address listen) throws IOException {
-        TcpHost host = TcpHost.start(new TcpHost.Options(
+        var options = new TcpHost.Options(
                 "test",
                 "default",
                 listen,
                 null,
                 seeds,
-                1 << 20,
                 1_024,
-                TestKeys.OPTIONS,
+                Optional.empty(),
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),
-                bound -> node));
+                bound -> node);
+        TcpHost host = TestHost.start(1 << 20, options).tcp();
         hosts.add(host);
         return host;
     }

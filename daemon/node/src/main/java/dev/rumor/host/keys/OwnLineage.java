@@ -1,5 +1,6 @@
 package dev.rumor.host.keys;
 
+import dev.rumor.host.feature.HostedLineage;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 /// Keeps the [Lineage] of this node up to date. A new node is free until its first link to a peer with keys, so seeds
 /// on both sides of a restore lead it to only one of them. Runs on the node's event loop.
 @NullMarked
-public final class OwnLineage {
+public final class OwnLineage implements HostedLineage {
 
     private static final ClusterVersion FIRST_RELEASE = new ClusterVersion(0, 5);
 
@@ -49,6 +50,7 @@ public final class OwnLineage {
         hasChosen = mark.millis() > 0 || !known.isAlone();
     }
 
+    @Override
     public Lineage current(KnownMembers known) {
         // A node can learn of a member through an empty peer, and an earlier release would accept it from any side.
         if (!hasChosen && known.hasOtherMemberBefore(FIRST_RELEASE)) {
@@ -72,12 +74,12 @@ public final class OwnLineage {
         return mark.millis() > 0 && mark.founder() == null ? known.self() : mark.founder();
     }
 
-    /// Whether this node still expects to find its cluster through its own seeds.
+    @Override
     public boolean isSearching() {
         return !hasChosen && keys.contact().isWaiting();
     }
 
-    /// Call this before the first message of an accepted peer. Returns whether a free node has chosen its cluster.
+    @Override
     public boolean linked(KnownMembers known, @Nullable Lineage peer) {
         boolean wasFree = current(known).isFree();
         if (peer == null || !peer.isEmpty()) {
@@ -98,6 +100,7 @@ public final class OwnLineage {
     }
 
     /// A node needs the file only when it has learnt of a restore.
+    @Override
     public void noticed(@Nullable Lineage peer) {
         if ((mark.millis() > 0 || peer != null && peer.restoredMillis() > 0) && !mark.equals(saved)) {
             save();

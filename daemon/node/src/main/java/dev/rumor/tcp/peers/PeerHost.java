@@ -1,6 +1,6 @@
 package dev.rumor.tcp.peers;
 
-import dev.rumor.host.keys.OwnLineage;
+import dev.rumor.host.feature.HostedLineage;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.links.KnownMembers;
 import java.util.List;
@@ -22,7 +22,7 @@ public interface PeerHost {
 
     Optional<KnownMembers> knownMembers();
 
-    OwnLineage lineage();
+    HostedLineage lineage();
 
     /// Whether most members around this node are too slow.
     boolean isClusterOverloaded();

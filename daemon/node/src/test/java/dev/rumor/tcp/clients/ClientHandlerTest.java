@@ -16,9 +16,9 @@ import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
-import dev.rumor.host.TestKeys;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestHost;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -238,18 +239,18 @@ class ClientHandlerTest {
     }
 
     private static TcpHost host(ProtocolNode node) throws IOException {
-        return TcpHost.start(new TcpHost.Options(
+        var options = new TcpHost.Options(
                 "test",
                 "default",
                 new Address("127.0.0.1", 0),
                 null,
                 List.of(),
-                8 << 20,
                 1_024,
-                TestKeys.OPTIONS,
+                Optional.empty(),
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),
-                bound -> node));
+                bound -> node);
+        return TestHost.start(8 << 20, options).tcp();
     }
 
     @Test

@@ -1,10 +1,6 @@
-package dev.rumor.requests;
+package dev.rumor.host;
 
-import dev.rumor.access.ClusterAccess;
 import dev.rumor.client.Versions;
-import dev.rumor.doctor.Doctor;
-import dev.rumor.host.NodeView;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -27,12 +23,6 @@ public interface NodeLoop {
 
     /// Use the result on the event loop.
     NodeView view();
-
-    /// Use the result on the event loop, unless a method says otherwise.
-    Doctor doctor();
-
-    /// Empty without security. Use the result on the event loop.
-    Optional<ClusterAccess> access();
 
     /// Any thread can call this method.
     CompletableFuture<Versions> versions();

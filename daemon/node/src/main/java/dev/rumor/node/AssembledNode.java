@@ -1,0 +1,73 @@
+package dev.rumor.node;
+
+import dev.rumor.api.FileProblem;
+import dev.rumor.host.DropReason;
+import dev.rumor.host.NodeState;
+import dev.rumor.host.QueueLevel;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.requests.NodeRequests;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.tcp.TcpHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/// A host with its features, as the program `rumor` uses them. Any thread can call the methods; [TcpHost] and
+/// [dev.rumor.doctor.Doctor] describe them.
+///
+/// This class is internal, and can change in any release. Requests reach the node only through [#api].
+@NullMarked
+public record AssembledNode(TcpHost tcp, NodeRequests api) {
+
+    /// Empty if the node does not use security.
+    public Optional<NodeSecurity> security() {
+        return Optional.ofNullable(api.security());
+    }
+
+    public void addFileCheck(Supplier<List<FileProblem>> check) {
+        api.doctor().addFileCheck(check);
+    }
+
+    public int failingWatchers() {
+        return api.doctor().failingWatchers();
+    }
+
+    public ScheduledExecutorService loop() {
+        return tcp.loop();
+    }
+
+    public CompletableFuture<Origin> ready() {
+        return tcp.ready();
+    }
+
+    public boolean isDuplicate() {
+        return tcp.isDuplicate();
+    }
+
+    public long dropCount(DropReason reason) {
+        return tcp.dropCount(reason);
+    }
+
+    public CompletableFuture<NodeState> state() {
+        return tcp.state();
+    }
+
+    public CompletableFuture<List<QueueLevel>> queues() {
+        return tcp.queues();
+    }
+
+    public void setDetail(String name, String value) {
+        tcp.setDetail(name, value);
+    }
+
+    public void setHostStopping() {
+        tcp.setHostStopping();
+    }
+
+    public CompletableFuture<Void> close() {
+        return tcp.close();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.rumor.node;
+
+import dev.rumor.host.Callback;
+import dev.rumor.host.DropReason;
+import dev.rumor.host.KeyHealth;
+import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.host.feature.HostedKeys;
+import dev.rumor.host.feature.NodeFeature;
+import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.keys.OwnLineage;
+import dev.rumor.host.keys.RolloutAccess;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.message.Message;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the keys to the host.
+@NullMarked
+record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) implements NodeFeature, HostedKeys {
+
+    @Override
+    public void start() {
+        host.node().knownMembers().ifPresent(lineage::start);
+    }
+
+    @Override
+    public @Nullable Event eventOccurred(Event event) {
+        return keys.eventOccurred(event);
+    }
+
+    @Override
+    public void effectPerformed(Effect effect) {
+        keys.effectPerformed(
+                effect instanceof Effect.Trim trim ? host.subscriptions().limit(trim, host.node()) : effect);
+    }
+
+    @Override
+    public void eventHandled(Event event, List<Effect> effects) {
+        keys.owned().eventHandled(event, effects, host.node().membersVersion());
+    }
+
+    @Override
+    public void whenUsable(Runnable task) {
+        Callback<Void> usable = Callback.of(none -> task.run(), stopped -> {});
+        keys.whenWritable(usable);
+        keys.whenReadable(Map.of(), usable); // a node with a gap in its own log serves only reads while it is alone
+    }
+
+    @Override
+    public boolean isSynchronised() {
+        return keys.isSynchronised();
+    }
+
+    @Override
+    public boolean isUnavailable() {
+        return keys.whyNotReady().isPresent();
+    }
+
+    @Override
+    public boolean isBehind() {
+        return keys.isBehind();
+    }
+
+    @Override
+    public KeyHealth health() {
+        return keys;
+    }
+
+    @Override
+    public void close(String reason) {
+        keys.close(reason, !host.hasInternalError());
+    }
+
+    @Override
+    public void refuse(String reason) {
+        keys.refuse(reason);
+    }
+
+    @Override
+    public void awaitEnd() {
+        keys.awaitEnd();
+    }
+
+    /// The calls from the keys to the host.
+    record ToHost(FeatureHost host, RolloutAccess.Local rollouts, boolean isSecure) implements KeyValues.Node {
+
+        @Override
+        public void handle(Event event) {
+            host.handle(event);
+        }
+
+        @Override
+        public void send(long link, Message message) {
+            host.send(List.of(link), message);
+        }
+
+        @Override
+        public void warn(String text) {
+            host.warn(text);
+        }
+
+        @Override
+        public void dropped(DropReason reason, String text) {
+            host.dropped(reason, text);
+        }
+
+        @Override
+        public Status status() {
+            return host.node().status();
+        }
+
+        @Override
+        public List<String> silentSeeds() {
+            return host.silentSeeds();
+        }
+
+        @Override
+        public boolean isLivenessKnown() {
+            return host.node().isLivenessKnown();
+        }
+
+        @Override
+        public boolean isLogWritable() {
+            return host.node().diskProblem().isEmpty();
+        }
+
+        @Override
+        public long nanos() {
+            return host.now();
+        }
+    }
+}
