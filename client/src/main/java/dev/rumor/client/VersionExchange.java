@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 final class VersionExchange {
 
     /// The release of this client.
-    static final String RELEASE = "0.5";
+    static final String RELEASE = "0.6";
 
     /// No other request of a connection has this id.
     static final long FIRST_REQUEST = -1;

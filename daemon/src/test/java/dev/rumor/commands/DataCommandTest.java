@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `OldDaemonIT` checks that the earlier releases open the result of `rumor data downgrade`.
+/// `DowngradeIT` checks that the earlier releases open the result of `rumor data downgrade`.
 class DataCommandTest {
 
     private record Result(int code, String output, String errors) {}
@@ -67,6 +67,18 @@ class DataCommandTest {
 
         environment.put("RUMOR_EPHEMERAL", "true");
         assertThat(run(command).code).isEqualTo(2);
+    }
+
+    @Test
+    void downgradeAcceptsTheClusterVersionOfTheLastRelease() throws IOException {
+        try (Rumor node = start()) {
+            nodes.start("held", Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.5"));
+            await().until(() -> node.versions().cluster().equals("0.5"));
+            set(node, "a");
+        }
+
+        assertThat(run("downgrade")).isEqualTo(new Result(0, "release 0.5 can now open " + data + "\n", ""));
+        assertThat(data.resolve("node")).content().contains("format=5");
     }
 
     @Test
@@ -107,16 +119,16 @@ class DataCommandTest {
     }
 
     @Test
-    void anIntactStoreOfVersion04IsNeitherDowngradedNorChanged() throws IOException {
+    void anIntactStoreOfThisReleaseIsNeitherDowngradedNorChanged() throws IOException {
         writeKeysAndTrimTheLog();
         byte[] store = Files.readAllBytes(data.resolve("keys.db"));
 
-        assertFails(run("downgrade"), "the cluster version is 0.5");
+        assertFails(run("downgrade"), "the cluster version is 0.6");
         assertThat(run("accept-loss", "--yes"))
                 .isEqualTo(new Result(0, "n1 has lost no keys; nothing was changed\n", ""));
 
         assertThat(data.resolve("keys.db")).hasBinaryContent(store);
-        assertThat(data.resolve("node")).content().contains("format=5");
+        assertThat(data.resolve("node")).content().contains("format=6");
         assertThat(data.resolve("state")).doesNotExist();
     }
 
@@ -163,12 +175,12 @@ class DataCommandTest {
         assertThat(keys(node)).containsExactly("d");
     }
 
-    /// Leaves a lone node of version 0.5 whose store has the only copy of three keys.
+    /// Leaves a lone node of version 0.6 whose store has the only copy of three keys.
     private void writeKeysAndTrimTheLog() throws IOException {
         try (Rumor node = start();
                 RumorClient client = connect(node)) {
             try (Rumor other = nodes.start("n2", node)) {
-                await().until(() -> node.versions().cluster().equals("0.5") && TestNodes.seesCompleteCluster(other, 2));
+                await().until(() -> node.versions().cluster().equals("0.6") && TestNodes.seesCompleteCluster(other, 2));
             }
             Stream.of("a", "b", "c", "deleted").forEach(key -> set(node, key));
             client.delete("deleted");

@@ -70,7 +70,7 @@ class SampleDataTest {
             // The version rises further when the last member has started.
             assertThat(node.versions().cluster())
                     .as("0.2 refuses migrated records")
-                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.5"));
+                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.6"));
         }
         awaitCommitted();
         for (Rumor node : nodes.all()) {
@@ -309,7 +309,7 @@ class SampleDataTest {
     private void assertSameKeysServicesAndRollouts() throws IOException {
         await().until(() -> nodes.all().stream()
                 .allMatch(node -> TestNodes.seesCompleteCluster(node, 3)
-                        && node.versions().cluster().equals("0.5")));
+                        && node.versions().cluster().equals("0.6")));
         for (Rumor node : nodes.all()) {
             await().untilAsserted(() -> assertSameFields(print(node, "export"), notExpired(expected("export.jsonl"))));
             await().untilAsserted(() -> assertSameFields(

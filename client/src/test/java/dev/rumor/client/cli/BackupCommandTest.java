@@ -71,7 +71,7 @@ class BackupCommandTest {
         ClientReply.Builder unknown =
                 ClientReply.newBuilder().setFailure(Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED));
         assertKeepsEarlierFile(
-                (request, client) -> client.reply(request, unknown), 1, "without backups; upgrade it to 0.5");
+                (request, client) -> client.reply(request, unknown), 1, "without backups; upgrade it to 0.6");
     }
 
     @Test

@@ -80,7 +80,7 @@ public final class StoppedNode implements AutoCloseable {
     /// @return the oldest release that opens the directory now
     public String downgrade() throws IOException {
         ClusterVersion version = new KeyMigration(directory).downgrade();
-        if (ClusterVersion.V0_4.isBefore(version)) {
+        if (!version.isBefore(ClusterVersion.supportedBy(Version.TEXT))) {
             throw new IOException("cannot downgrade " + path() + ": the cluster version is " + version
                     + ", so no earlier release can use its data");
         }
