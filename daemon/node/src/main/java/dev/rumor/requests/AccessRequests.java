@@ -61,12 +61,12 @@ record AccessRequests(NodeRequests parts, Principal client) {
     }
 
     private static void requireReady(Status status, NodeSecurity security) {
-        if (status.clusterVersion().isBefore(ClusterVersion.V0_5)
-                && !status.heldBackBy().isEmpty()) {
+        List<String> older = status.membersBefore(ClusterVersion.V0_5);
+        if (status.clusterVersion().isBefore(ClusterVersion.V0_5) && !older.isEmpty()) {
             throw new NodeException(
                     ErrorCode.NEEDS_UPGRADE,
                     "grants and revocations need the cluster version 0.5: upgrade "
-                            + ReaderText.abridge(status.heldBackBy()) + " and remove --max-cluster-version there");
+                            + ReaderText.abridge(older) + " and remove --max-cluster-version there");
         } else if (security.awaitsGrants()) {
             throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
         }

@@ -48,11 +48,7 @@ final class Checks {
         if (!status.clusterVersion().isBefore(needed)) {
             return Optional.empty();
         }
-        List<String> older = status.members().stream()
-                .filter(each ->
-                        ClusterVersion.allowedBy(each.member().software()).isBefore(needed))
-                .map(each -> each.member().name())
-                .toList();
+        List<String> older = status.membersBefore(needed);
         String problem = feature + " needs the cluster version " + needed + ", but it is " + status.clusterVersion();
         if (older.isEmpty()) {
             return status.members().size() < 2

@@ -198,6 +198,15 @@ class ServiceLifetimeTest {
     }
 
     @Test
+    void aLoneNodeThatIsHeldAtAVersionWithServicesPublishesItsFiles() throws IOException {
+        Rumor node = startOnDisk(Map.of("max-cluster-version", "0.5"));
+
+        services(node, "admin").replaceFromFiles(List.of(WEB), List.of()).join();
+
+        awaitStatuses(node, "web", CRITICAL);
+    }
+
+    @Test
     void aFullMapRefusesNewInstancesButAcceptsStates() throws IOException {
         Rumor node = nodes.start("small", Map.of("key-capacity", "4KiB"));
         node.register(WEB).join();

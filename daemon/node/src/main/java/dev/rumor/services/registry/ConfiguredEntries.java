@@ -67,7 +67,7 @@ public final class ConfiguredEntries {
     /// Call this only after the store has received the entries of the map.
     public void update(Status status) {
         boolean hasVersion = !status.clusterVersion().isBefore(ClusterVersion.V0_3);
-        heldBackBy = hasVersion ? List.of() : status.heldBackBy();
+        heldBackBy = hasVersion ? List.of() : status.membersBefore(ClusterVersion.V0_3);
         allowsFiles = heldBackBy.isEmpty();
         if (hasVersion
                 && (!hasRequestedTags || !member(store.stored()).memberTags().equals(tags))) {
