@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients of the Consul API keep running while their daemon is upgraded.
-@Tag(Release.NEEDS_EARLIER)
+@Tag("upgrades")
 class ConsulUpgradeIT {
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members, clients and downgraded daemons of release 0.3 meet definitions with fields that they do not know.
-@Tag(Release.NEEDS_EARLIER)
+@Tag("upgrades")
 class OldServicesIT {
 
     private static final CheckDefinition HTTP = CheckDefinition.http("http://127.0.0.1:1/");

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The section "Public API" of `docs/reference/java.md` agrees with the code, and with the types that [JavaApiIT]
+/// The section "Public API" of `docs/reference/java.md` agrees with the code, and with the types that `JavaApiIT`
 /// compares.
 ///
 /// `module-info` cannot express this API: public and internal types share packages, and their names must not
@@ -62,7 +62,7 @@ class PublicApiTest {
                 .flatMap(PublicApiTest::classNames)
                 .map(PublicApiTest::load)
                 .flatMap(PublicApiTest::withNestedTypes)
-                .filter(type -> JavaApiIT.PUBLIC_TYPE.matcher(type.getName()).matches());
+                .filter(type -> PublicApi.PUBLIC_TYPE.matcher(type.getName()).matches());
         assertThat(compared).containsExactlyInAnyOrderElementsOf(PUBLIC_TYPES);
     }
 
@@ -70,7 +70,7 @@ class PublicApiTest {
     void japicmpSkipsOnlyMethodsThatAreDocumentedAsInternal() {
         Stream<String> skipped = methods()
                 .filter(each ->
-                        JavaApiIT.INTERNAL_TYPE.matcher(descriptor(each)).find())
+                        PublicApi.INTERNAL_TYPE.matcher(descriptor(each)).find())
                 .map(PublicApiTest::name);
         assertThat(skipped).contains("Rumor.host()").isSubsetOf(INTERNAL_METHODS);
     }

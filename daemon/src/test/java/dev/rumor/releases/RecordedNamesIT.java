@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dnames.record=VERSION` also writes a new list from this checkout, or from the built checkout in
 /// `-Dnames.checkout`.
-@Tag("slow")
+@Tag("promises")
 class RecordedNamesIT {
 
     private static final Path LISTS = Checkout.ROOT.resolve("compatibility/names");

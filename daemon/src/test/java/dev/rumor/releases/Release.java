@@ -14,15 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A build of Rumor. The tests use it only as a user does: through its launcher and its jars.
 ///
 /// @param home the directory of `rumor.jar` and `lib`
 public record Release(String version, Path launcher, Path home) {
-
-    /// The tag of the tests that only the module `compatibility` runs.
-    static final String NEEDS_EARLIER = "earlier-releases";
 
     static final Release CURRENT = inCheckout(Checkout.ROOT, "current");
 
@@ -40,19 +38,35 @@ public record Release(String version, Path launcher, Path home) {
     static Release of(String version) {
         Path home = Checkout.ROOT.resolve("compatibility/target/releases").resolve(version);
         assertThat(home.resolve("commit"))
-                .withFailMessage("release %s is not built; run compatibility/build-releases", version)
+                .withFailMessage("release %s is not built; run compatibility/build-releases %s", version, version)
                 .exists();
         return new Release(version, home.resolve("rumor"), home);
     }
 
-    /// The releases in the file `compatibility/releases`.
     static List<Release> earlier() {
-        return Checkout.read("compatibility/releases")
-                .lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .map(line -> of(line.split("\\s")[0]))
+        return versions().stream().map(Release::of).toList();
+    }
+
+    /// The newest earlier release. The others need not be built.
+    static Release last() {
+        return of(versions().getLast());
+    }
+
+    static List<Release> beforeLast() {
+        return versions().reversed().stream().skip(1).map(Release::of).toList();
+    }
+
+    /// The oldest first.
+    private static List<String> versions() {
+        return Pattern.compile("(?m)^\\uFEFF?\\h*([\\d.]+)")
+                .matcher(Checkout.read("compatibility/releases"))
+                .results()
+                .map(line -> line.group(1))
                 .toList();
+    }
+
+    boolean hasGrants() {
+        return !List.of("0.2", "0.3", "0.4").contains(version);
     }
 
     /// @param directory the working directory, which also receives the output

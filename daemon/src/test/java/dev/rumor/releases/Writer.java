@@ -109,6 +109,15 @@ final class Writer implements AutoCloseable {
         }
     }
 
+    /// Adds rounds that do not wait for the pause, and returns the value of [#completedRounds] after that many.
+    int requestRounds(int count) {
+        int goal = completedRounds.get() + count;
+        for (int k = 0; k < count; k++) {
+            thread.execute(this::tryRound);
+        }
+        return goal;
+    }
+
     int completedRounds() {
         return completedRounds.get();
     }
