@@ -70,7 +70,7 @@ class ServiceLifetimeTest {
         Rumor other = nodes.start("other");
         Map<String, String> seeds = Map.of("seeds", TestNodes.address(other));
         Rumor node = startOnDisk(seeds);
-        await().until(() -> node.versions().cluster().equals("0.5"));
+        await().until(() -> node.versions().cluster().equals("0.6"));
         node.register(WEB).join();
         node.updateCheck("alive", WARNING, "").join();
         awaitStatuses(other, "web", WARNING);
@@ -195,6 +195,15 @@ class ServiceLifetimeTest {
         Rumor upgraded = startOnDisk(Map.of("seeds", TestNodes.address(node)));
         awaitStatuses(upgraded, "web", CRITICAL);
         await().until(() -> upgraded.catalogMembers().getLast().tags().containsKey("zone"));
+    }
+
+    @Test
+    void aLoneNodeThatIsHeldAtAVersionWithServicesPublishesItsFiles() throws IOException {
+        Rumor node = startOnDisk(Map.of("max-cluster-version", "0.5"));
+
+        services(node, "admin").replaceFromFiles(List.of(WEB), List.of()).join();
+
+        awaitStatuses(node, "web", CRITICAL);
     }
 
     @Test
