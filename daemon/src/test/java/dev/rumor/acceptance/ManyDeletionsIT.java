@@ -35,6 +35,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A million deleted keys leave secured daemons with small heaps working, also beside a full map.
+///
+/// The quick twin is `ManyDeletionsScenarioTest`. `DeletionsTest` shows the limit of the remembered deletions, and
+/// `DeletionWarningsTest` the warning about it.
 @Tag("slow")
 class ManyDeletionsIT {
 

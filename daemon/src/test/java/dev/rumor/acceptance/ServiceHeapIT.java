@@ -43,6 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// No allowed registration exhausts a heap of 128 MiB, on its own host or on another one.
+///
+/// The quick twins are `ServiceHeapTest` and `ServiceFileLimitsTest`. `CheckRunnerTest` shows the limit of the outputs,
+/// and `HttpConnectionLimitsTest` that of unread responses.
 @Tag("slow")
 class ServiceHeapIT {
 

@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Daemons with heaps of 128 MiB, 256 MiB and 1 GiB form one cluster. No allowed request exhausts a heap.
+///
+/// The quick twin is `SmallHeapsTest`. `MemoryShortageTest` shows second writers, and the restart and the recovery of a
+/// member that is too small.
 @Tag("slow")
 class SmallHeapsIT {
 
