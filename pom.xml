@@ -93,17 +93,20 @@
     <test.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.fuzzer}</test.jvm>
     <!-- Jazzer's agent is needed only for fuzzing. The other two options prevent warnings of the JVM about it. -->
     <test.fuzzer>-Djazzer.hooks=false -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
-    <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. -->
-    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. The
+         sizes avoid full garbage collections while it loads classes. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</test.options>
     <test.pages/>
     <test.timeout>10 m</test.timeout>
     <!-- The number of JVMs that run the test classes of a module. Modules that leave a core idle use several. -->
     <test.forks>1</test.forks>
-    <!-- The tests to run. The profile `slow` selects all others. -->
-    <test.tags>!slow</test.tags>
+    <!-- A slow class has the tag of its suite. Jazzer adds its own tag to the fuzz tests, which are quick. -->
+    <test.tags>none() | jazzer</test.tags>
+    <!-- Builds that run slow tests at the same time in one checkout need different names. -->
+    <test.run>slow</test.run>
     <!-- The longest classes should start first, so that no JVM runs alone at the end. -->
     <test.order>alphabetical</test.order>
-    <!-- -DskipTests skips all tests, -DskipITs only the integration tests. Failsafe itself ignores the first option. -->
+    <!-- -DskipTests skips all tests, -DskipITs those of the built program. Failsafe itself ignores the first option. -->
     <skipTests>false</skipTests>
     <!-- Modules that other projects do not use set this to true. They are not published to Maven Central. -->
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -168,6 +171,17 @@
         <!-- The classes that tests of several modules use. -->
         <groupId>dev.rumor</groupId>
         <artifactId>rumor-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-daemon</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-daemon</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -431,6 +445,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
           <configuration>
+            <!-- With -Dmaven.test.skip, Maven still resolves the test jars, so they must exist. -->
+            <skip>false</skip>
             <archive>
               <manifestEntries>
                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
@@ -462,6 +478,9 @@
               <!-- The compiler runs for a few seconds. The optimizing compiler would use most of its CPU time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:CompileThresholdScaling=4</arg>
+              <arg>-J-Xmn512m</arg>
+              <arg>-J-XX:MetaspaceSize=128m</arg>
             </compilerArgs>
             <proc>none</proc>
           </configuration>
@@ -475,6 +494,15 @@
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
             <runOrder>${test.order}</runOrder>
+            <!-- Both kinds share their JVMs, because each JVM needs ten seconds to load and compile the classes. -->
+            <includes>
+              <include>**/*IT.java</include>
+              <include>**/*Test.java</include>
+            </includes>
+            <environmentVariables>
+              <!-- A test fails if its node would store data in the home directory. -->
+              <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Ends a test that hangs. The configuration parameter interrupts a single method. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
@@ -504,6 +532,11 @@
               </configurationParameters>
             </properties>
             <skipTests>${skipTests}</skipTests>
+            <environmentVariables>
+              <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
+              <!-- Without a UTF-8 locale, Java cannot pass other characters than ASCII to the programs that it starts. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
           </configuration>
           <executions>
             <execution>
@@ -569,6 +602,8 @@
 
     <plugins>
       <plugin>
+        <!-- Not marked as thread-safe. Its modules share only a cache file, which the root writes before the others
+             start. So .mvn/jvm.config turns off the warning that a parallel build prints for each module. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -680,7 +715,6 @@
       <id>release</id>
       <modules>
         <module>bom</module>
-        <!-- Must be the last module, because it packages the output of the others. -->
         <module>deploy</module>
       </modules>
       <build>
@@ -793,46 +827,37 @@
       <modules>
         <module>compatibility/spring</module>
         <module>compatibility/micronaut</module>
-        <!-- Must be the last module, because it tests the output of the others. -->
-        <module>compatibility</module>
+        <module>daemon/system-tests</module>
       </modules>
       <properties>
-        <test.tags>slow | earlier-releases</test.tags>
+        <test.tags>any() &amp; !jazzer</test.tags>
         <test.order>reversealphabetical</test.order>
       </properties>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skipTests>true</skipTests>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <!-- One plugin runs all slow classes, so that those that compute overlap with those that wait. -->
-                <includes>
-                  <include>**/*IT.java</include>
-                  <include>**/*Test.java</include>
-                </includes>
-                <!-- Keeps the reports of both runs apart, so that .ci/check-reports can count them. -->
-                <reportNameSuffix>slow</reportNameSuffix>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- One plugin runs all slow classes, so that those that compute overlap with those that wait. -->
+              <includes>
+                <include>**/*IT.java</include>
+                <include>**/*Test.java</include>
+              </includes>
+              <reportsDirectory>${project.build.directory}/slow-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/slow-reports/summary-${test.run}.xml</summaryFile>
+              <tempDir>failsafe-${test.run}</tempDir>
+            </configuration>
+          </plugin>
+        </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Adds the tests that need the builds of earlier releases. See docs/internals/testing.md. -->
-      <id>compatibility</id>
-      <modules>
-        <module>compatibility</module>
-      </modules>
     </profile>
     <profile>
       <!-- With JAZZER_FUZZ=1 in the environment, fuzz tests search for new inputs, guided by code coverage. -->
@@ -848,13 +873,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- NullAway checks the classes and packages that are @NullMarked. A build without tests omits it and is faster. -->
+      <!-- NullAway checks the classes and packages that are @NullMarked. `.ci/run lint` uses this profile. -->
       <id>nullness</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>

@@ -88,6 +88,15 @@
     </profile>
     <profile>
       <id>release</id>
+      <!-- Maven builds modules in parallel, and the root must first empty the directory of the artifacts. -->
+      <dependencies>
+        <dependency>
+          <groupId>dev.rumor</groupId>
+          <artifactId>rumor</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -14,7 +14,9 @@
 
   <properties>
     <module.name>dev.rumor</module.name>
-    <test.forks>4</test.forks>
+    <test.forks>3</test.forks>
+    <!-- These classes start the built program, so they run after the phase `package`. -->
+    <test.program>**/DaemonIT.java, **/acceptance/*IT.java</test.program>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -126,16 +128,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <scope>test</scope>
@@ -154,32 +146,6 @@
       <!-- Contains the model of ServiceMonitor. Newer releases cannot be resolved from every repository. -->
       <groupId>io.fabric8</groupId>
       <artifactId>openshift-model-monitoring</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- This library and the next one are the server for the tests of gRPC checks. -->
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jgroups</groupId>
-      <artifactId>jgroups</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.nats</groupId>
-      <artifactId>jnats</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -218,35 +184,27 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-testCompile</id>
+            <id>default-jar</id>
             <configuration>
-              <!-- Generates the code for `trial micro`. -->
-              <proc>full</proc>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                </path>
-              </annotationProcessorPaths>
+              <archive>
+                <manifest>
+                  <!-- Start-up caches need a class path in a fixed order, which `lib/*` does not have. -->
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>lib/</classpathPrefix>
+                </manifest>
+              </archive>
             </configuration>
           </execution>
+          <execution>
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <!-- Start-up caches need a class path in a fixed order, which `lib/*` does not have. -->
-              <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-            </manifest>
-          </archive>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -360,91 +318,55 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <environmentVariables>
-            <!-- A test fails if its node would store data in the home directory. -->
-            <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
-          </environmentVariables>
+          <excludes>${test.program}, **/*$*</excludes>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The module compatibility builds the earlier releases, and then runs these tests. -->
-          <excludedGroups>earlier-releases</excludedGroups>
-          <environmentVariables>
-            <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
-            <!-- Without a UTF-8 locale, Java cannot pass other characters than ASCII to the programs that it starts. -->
-            <LC_ALL>C.UTF-8</LC_ALL>
-            <!-- Testcontainers must not pull its own images, because a registry may not be available. Without its reaper
-                 (Ryuk), it removes its containers when this JVM ends. -->
-            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-            <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
-            <!-- Inside a container, it would otherwise pull an image to find its host. -->
-            <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
-          </environmentVariables>
+          <includes combine.self="override">${test.program}</includes>
+          <forkCount>2</forkCount>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- This module depends on all others, so their tests have ended. -->
+            <id>total</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>../.mvn/count-tests</argument>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <id>slow</id>
-      <dependencies>
-        <dependency>
-          <!-- Makes Maven build the application of SpringCloudIT first. It adds nothing to a class path. -->
-          <groupId>dev.rumor</groupId>
-          <artifactId>rumor-spring-application</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <!-- The same for MicronautIT. -->
-          <groupId>dev.rumor</groupId>
-          <artifactId>rumor-micronaut-application</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Chromium aborts its requests when a container adds a network interface, so its tests run afterwards. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludedGroups>earlier-releases | browser</excludedGroups>
-            </configuration>
-            <executions>
-              <execution>
-                <id>browser</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>browser</groups>
-                  <excludedGroups>earlier-releases</excludedGroups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- With -Dprogram.skip, a build keeps the libraries and the start-up caches in `target`. -->
+      <id>keep-program</id>
+      <activation>
+        <property>
+          <name>program.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <mdep.skip>true</mdep.skip>
+        <license.skipAddThirdParty>true</license.skipAddThirdParty>
+      </properties>
     </profile>
   </profiles>
 </project>

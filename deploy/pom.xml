@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Builds the packages from the output of the module daemon. deploy/release.md explains how to publish them.
 
-     The module has no Maven dependency on the module daemon, so that its tests can run it on its own:
+     Without the profile `release`, the module has no Maven dependencies, so that its tests can run it on its own:
        mvn -f deploy/pom.xml package
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
@@ -418,6 +418,24 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Maven builds modules in parallel, and this one needs the output of all others. -->
+      <id>release</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.rumor</groupId>
+          <artifactId>rumor-daemon</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+        </dependency>
+        <dependency>
+          <groupId>dev.rumor</groupId>
+          <artifactId>rumor-bom</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>on-arm64</id>
       <activation>

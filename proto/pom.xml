@@ -34,14 +34,22 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- This module contains only generated code, which causes warnings. -->
-          <compilerArgs combine.self="override">
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-          </compilerArgs>
-          <showWarnings>false</showWarnings>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- This module contains only generated code, which causes warnings and has no nullness annotations. -->
+              <compilerArgs combine.self="override">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:CompileThresholdScaling=4</arg>
+                <arg>-J-Xmn512m</arg>
+                <arg>-J-XX:MetaspaceSize=128m</arg>
+              </compilerArgs>
+              <showWarnings>false</showWarnings>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

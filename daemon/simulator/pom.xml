@@ -46,21 +46,10 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>slow</id>
       <properties>
-        <!-- `.ci/run` sets this in one build, and runs the simulations in another one at the same time. -->
-        <skipSimulations>${skipTests}</skipSimulations>
         <!-- One thread gets a small share of the CPU beside the daemons of other tests. -->
         <test.timeout>30 m</test.timeout>
         <!-- The optimizing compiler saves time if all long simulations share its code. -->
@@ -72,9 +61,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <skipTests>${skipSimulations}</skipTests>
-            </configuration>
             <executions>
               <execution>
                 <id>default</id>

@@ -50,25 +50,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>slow</id>
-      <properties>
-        <!-- The exhaustive search runs in the same build as the simulations, see the module simulator. -->
-        <skipSimulations>${skipTests}</skipSimulations>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <skipTests>${skipSimulations}</skipTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

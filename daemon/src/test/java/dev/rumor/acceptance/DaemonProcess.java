@@ -26,7 +26,8 @@ public final class DaemonProcess implements AutoCloseable {
     /// For the same reason, each of the test JVMs that run at the same time has its own range of ports.
     private static final int RANGE_SIZE = 2_750;
 
-    private static final int RANGE_START = 10_000 + Integer.getInteger("test.fork", 0) % 8 * RANGE_SIZE;
+    /// The JVMs of a pool have consecutive numbers. The first range belongs to a JVM outside the pool.
+    private static final int RANGE_START = 10_000 + (Integer.getInteger("test.fork", -1) % 7 + 1) * RANGE_SIZE;
 
     private final Path directory;
     private final String name;

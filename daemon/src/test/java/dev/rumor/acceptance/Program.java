@@ -1,5 +1,6 @@
 package dev.rumor.acceptance;
 
+import dev.rumor.deploy.Checkout;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class Program implements AutoCloseable {
 
     /// The module `daemon`, where `mvn package` writes the program.
-    static final Path HOME = Path.of(System.getProperty("basedir", "daemon")).toAbsolutePath();
+    static final Path HOME = Checkout.ROOT.resolve("daemon");
 
     static final Path LAUNCHER = HOME.resolveSibling("rumor");
 

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("node")
 class BackupSourceTest extends BackupNodes {
 
     private static void assertRefuses(Rumor node, String message) {

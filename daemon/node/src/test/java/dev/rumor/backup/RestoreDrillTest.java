@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A backup is restored while its cluster still runs. Both have the same cluster name, and a node n1.
-@Tag("slow")
+@Tag("node")
 class RestoreDrillTest extends BackupNodes {
 
     private Rumor original;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A purged value leaves all files of all members.
-@Tag("slow")
+@Tag("node")
 class PurgeTest {
 
     private static final String SECRET = "leaked-4711";

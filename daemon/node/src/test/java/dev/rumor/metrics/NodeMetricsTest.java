@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks the metrics of the node n1, whose only peer is n2.
-@Tag("slow")
+@Tag("http")
 class NodeMetricsTest {
 
     private static final long LINK = 7;

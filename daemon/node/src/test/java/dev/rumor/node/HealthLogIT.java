@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /// Checks the log of a node while another member is unreachable.
-@Tag("slow")
+@Tag("node")
 class HealthLogIT {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("rumor.n1");

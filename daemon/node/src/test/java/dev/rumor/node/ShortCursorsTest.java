@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The cursors of a cluster that has had many members.
-@Tag("slow")
+@Tag("node")
 class ShortCursorsTest {
 
     private static final int WRITERS = 200;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Data directories that are cloned, kept by a transient node, or replaced under a running client.
-@Tag("slow")
+@Tag("node")
 class DirectoryIdentityTest extends SecuredNodes {
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Replaces the credentials of five running nodes, one node at a time, while a client writes at each node.
-@Tag("slow")
+@Tag("node")
 class RotationIT extends SecuredNodes {
 
     private static final List<String> NAMES = List.of("n1", "n2", "n3", "n4", "n5");

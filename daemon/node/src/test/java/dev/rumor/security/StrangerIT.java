@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Attacks on a secured cluster. Each attack is refused, logged and counted, and the cluster continues to work.
-@Tag("slow")
+@Tag("node")
 class StrangerIT extends SecuredNodes {
 
     private static final byte[] PEER = Encoding.utf8(Framing.PEER_PREFACE);

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /// Invalid and malicious input at the port of a node. After each test, the node still serves a client and a
 /// peer, and its log contains no stack trace.
-@Tag("slow")
+@Tag("node")
 class HostileInputIT {
 
     /// The default of the setting.

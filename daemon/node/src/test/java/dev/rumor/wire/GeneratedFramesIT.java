@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Decodes generated frames. The decoder must return a message or throw a [MalformedException]. The node must
 /// handle each message without an exception, and the memory use must be limited. The frames arrive through TLS.
-@Tag("slow")
+@Tag("node")
 class GeneratedFramesIT {
 
     private static final int PEER_FRAMES = 1_500_000;

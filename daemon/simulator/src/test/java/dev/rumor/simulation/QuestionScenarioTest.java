@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [MemberQueries] beside each simulated node. The contents have the size of a question about 100 keys.
-@Tag("slow")
+@Tag("simulations")
 class QuestionScenarioTest implements SimulationObserver {
 
     private final Map<SimulatedHost, MemberQueries> queries = new HashMap<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a command in a locale that translates the error messages of the system.
-@Tag("slow")
+@Tag("clusters")
 class LocaleIT {
 
     private final FakeDaemon daemon = FakeDaemon.start();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Migrates 40 MB of keys in a process with a heap of 24 MiB, where the writes of SQLite itself can stop.
-@Tag("slow")
+@Tag("promises")
 class KeyMigrationIT {
 
     @TempDir

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that acknowledged records survive power failures and disk errors.
-@Tag("slow")
+@Tag("node")
 class CrashIT {
     private static final int CYCLES = 240;
 

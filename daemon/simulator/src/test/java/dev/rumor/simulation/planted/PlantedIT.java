@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// To save time, this test runs only one seed for each bug. Run `daemon/simulator/src/test/swarm --planted` to
 /// find the seeds again.
-@Tag("slow")
 @Tag("planted")
 class PlantedIT {
 

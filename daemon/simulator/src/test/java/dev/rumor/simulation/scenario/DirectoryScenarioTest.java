@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lost, restored, copied and damaged data directories.
-@Tag("slow")
+@Tag("simulations")
 class DirectoryScenarioTest {
 
     private static final SimulationOptions OPTIONS = SimulationOptions.of(3, 1).withDiskHistory();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One member has a full or hanging disk.
 @NullMarked
-@Tag("slow")
+@Tag("simulations")
 class DiskFaultScenarioTest {
 
     private static SimulationOptions smallLogs(int hosts, Settings.WhenFull mode, int minMembers) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Four hosts lose their disks in turn, and write under many more origins than the maps keep. The fifth host is away
 /// during that time, and returns with values that were deleted.
-@Tag("slow")
+@Tag("simulations")
 class ForgottenOriginsScenarioTest {
 
     private static final int ACTIVE_HOSTS = 4;

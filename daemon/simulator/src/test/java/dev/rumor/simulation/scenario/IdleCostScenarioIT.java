@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("simulations")
 class IdleCostScenarioIT {
 
     /// The sampling noise: each measurement contains some thousand comparisons with random members.

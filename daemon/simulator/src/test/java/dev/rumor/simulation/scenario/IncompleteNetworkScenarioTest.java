@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A fault of the network makes no member absent that can still be reached through others.
-@Tag("slow")
+@Tag("simulations")
 class IncompleteNetworkScenarioTest {
 
     private static void assertNobodyEverTurnsAbsent(WatchedCluster cluster) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How soon all members know that a host has lost power.
-@Tag("slow")
+@Tag("simulations")
 class PowerLossScenarioTest {
 
     /// 4 s, and a few delays of a link.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How often the reports travel in a tree of 100 members in five zones.
-@Tag("slow")
+@Tag("simulations")
 class ReportTrafficScenarioTest implements SimulationObserver {
 
     private static final int HOSTS = 100;

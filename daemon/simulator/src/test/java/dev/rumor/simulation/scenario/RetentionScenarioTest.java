@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Full logs.
-@Tag("slow")
+@Tag("simulations")
 class RetentionScenarioTest {
 
     private static final Duration ONE_MINUTE = Duration.ofMinutes(1);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Records and receipts take short ways around dead hosts and missing links, and enter each zone once.
-@Tag("slow")
+@Tag("simulations")
 class RouteScenarioTest {
 
     private static final Duration HOP = Duration.ofMillis(10);

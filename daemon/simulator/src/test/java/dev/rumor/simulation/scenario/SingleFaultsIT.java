@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each single fault in each of 48 kinds of cluster.
-@Tag("slow")
+@Tag("simulations")
 class SingleFaultsIT {
 
     private static final long SEED = Long.getLong("matrix.seed", 1);

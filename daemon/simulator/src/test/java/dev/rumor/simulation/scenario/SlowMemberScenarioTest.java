@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// cluster, the first host is the root of the tree.
 @ParameterizedClass
 @ValueSource(ints = {5, 100})
-@Tag("slow")
+@Tag("simulations")
 class SlowMemberScenarioTest {
 
     private final int hosts;

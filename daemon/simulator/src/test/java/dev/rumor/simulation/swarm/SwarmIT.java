@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("simulations")
 class SwarmIT {
 
     private static final int SEEDS = Integer.getInteger("swarm.seeds", 220);

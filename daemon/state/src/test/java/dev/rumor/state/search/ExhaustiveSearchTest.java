@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
+@Tag("simulations")
 class ExhaustiveSearchTest {
 
     private static final int WRITES = Integer.getInteger("search.writes", 2);

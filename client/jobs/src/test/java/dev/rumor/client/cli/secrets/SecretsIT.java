@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the real `sops` and `age`.
-@Tag("slow")
+@Tag("jobs")
 class SecretsIT {
 
     private static final Map<String, String> DOCUMENTS = Map.of(

@@ -1,3 +1,0 @@
-/// Long tests and measurements of the whole program. `daemon/src/test/trial` starts them. `BitFlipTrialIT`,
-/// `DurabilityTrialIT`, `HistoryTrialIT` and `FleetIT` run short versions of five trials.
-package dev.rumor.trial;

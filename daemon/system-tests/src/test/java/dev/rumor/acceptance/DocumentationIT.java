@@ -1,0 +1,67 @@
+package dev.rumor.acceptance;
+
+import dev.rumor.deploy.Checkout;
+import dev.rumor.deploy.ExternalTool;
+import dev.rumor.docs.DocumentationPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the `console` examples of each page from top to bottom, and compares their output with the page.
+@Tag("guides")
+class DocumentationIT {
+
+    /// `-Dpages='keys|deploy'` runs only these pages.
+    private static final String PAGES = System.getProperty("pages", "");
+
+    @TempDir
+    Path directory;
+
+    @TestFactory
+    Stream<DynamicTest> theOutputOfTheExamplesMatchesThePage() {
+        ExternalTool.required("curl");
+        ExternalTool.required("python3");
+        return DocumentationPage.all().stream()
+                .filter(page -> !page.name().equals(ReadmeIT.PAGE) && !page.name().equals(ProductionIT.PAGE))
+                .filter(page -> page.name().matches("docs/\\w+/(" + PAGES + ")\\.md") || PAGES.isEmpty())
+                .filter(page -> page.blocks("console").findAny().isPresent())
+                .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
+    }
+
+    /// Replaces the `npm install` of a reader with the versions of the lock file.
+    private static Path npmPackages() {
+        ExternalTool npm = ExternalTool.required("npm");
+        Path project = Checkout.ROOT.resolve("daemon/system-tests/src/test/browser");
+        if (!Files.exists(project.resolve("node_modules/@openfeature"))) {
+            npm.run("", "ci", "--silent", "--prefix", project.toString());
+        }
+        return project.resolve("node_modules");
+    }
+
+    /// Saves the blocks that name a file, and installs their libraries.
+    static void saveFiles(DocumentationPage page, Path home) throws IOException {
+        for (DocumentationPage.Block block : page.blocks()) {
+            if (!block.file().isEmpty()) {
+                Files.createDirectories(home.resolve(block.file()).getParent());
+                Files.writeString(home.resolve(block.file()), block.text());
+            }
+        }
+        if (page.blocks("js").anyMatch(block -> block.text().contains("from '@"))) {
+            Files.createSymbolicLink(home.resolve("node_modules"), npmPackages());
+        }
+    }
+
+    private void run(DocumentationPage page) throws IOException {
+        Path home = Files.createDirectories(directory.resolve(page.name()));
+        saveFiles(page, home);
+        try (ExampleTerminals terminals = new ExampleTerminals(home)) {
+            page.blocks("console").flatMap(block -> block.examples().stream()).forEach(terminals::run);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.rumor.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.security.Token;
+import dev.rumor.deploy.ExternalTool;
+import dev.rumor.docs.DocumentationPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Types the commands of the production guide on hosts that have their own network namespace and directory. Then
+/// runs the other example programs of the manual in that cluster.
+@NullMarked
+@Tag("guides")
+class ProductionIT {
+
+    static final String PAGE = "docs/guides/production.md";
+
+    private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
+
+    /// The page uses `ssh` and `scp` only to write files, so the directory of a host replaces its server.
+    private static final String PROFILE = """
+        exec 2>&1
+        unset XDG_STATE_HOME
+        export HOME="$PWD" PATH="$PWD/../bin:$PATH" JAVA_HOME='%s' RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1 no_proxy='*'
+        ssh() (cd "../$1" && sh -c "$2")
+        scp() { cp "$2" "$3" "../${4%%:}"; }
+        """.formatted(System.getProperty("java.home"));
+
+    private final Map<String, NamespaceHosts.Host> hosts = new HashMap<>();
+
+    /// The commands that prepare a new terminal of each host.
+    private final Map<String, String> profiles = new HashMap<>();
+
+    private final List<Program> followers = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private NamespaceHosts network;
+
+    @BeforeEach
+    void createHosts() throws IOException {
+        Stream.of("unshare", "nsenter", "ip", "curl", "python3", "node").forEach(ExternalTool::required);
+        Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("rumor"), Program.LAUNCHER);
+        network = new NamespaceHosts(directory);
+        for (String name : List.of("n1", "n2", "n3", "n4", "ops")) {
+            hosts.put(name, network.add(name, "ip address add 10.0.0." + (hosts.size() + 1) + "/24 dev lan0"));
+            profiles.put(name, PROFILE);
+            for (String page : List.of("reference/http", "guides/deploy", "guides/feature-flags")) {
+                DocumentationIT.saveFiles(DocumentationPage.read("docs/" + page + ".md"), directory.resolve(name));
+            }
+        }
+    }
+
+    @AfterEach
+    void removeHosts() {
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    @Test
+    void theGuideBuildsAClusterInWhichTheExamplesWork() throws IOException {
+        DocumentationPage.read(PAGE)
+                .blocks("console")
+                .flatMap(block -> block.examples().stream())
+                .forEach(this::type);
+
+        assertThat(followers).hasSize(2).allSatisfy(each -> {
+            assertThat(each.exitCode()).isEqualTo(1);
+            assertThat(each.outputLines()).anyMatch(line -> line.contains("401"));
+        });
+        for (String member : MEMBERS) {
+            assertThat(directory.resolve(member + "/access")).content().doesNotContain("ci ", "shop ");
+            assertThat(run(member, "unset RUMOR_TOKEN_FILE; ! rumor access grant self --allow 'set *'"))
+                    .contains("cannot sign");
+        }
+
+        run("ops", "rumor access grant app --allow 'get shop/ get flags/' > ../n4/app.token");
+        profiles.merge("n4", "export RUMOR_TOKEN_FILE=app.token\n", String::concat);
+        theFollowersWaitForANewMember();
+        theWebServerReadsThroughTheConsulApi();
+        theFeatureFlagsArrive();
+    }
+
+    private void theFollowersWaitForANewMember() {
+        run("ops", "scp -q credentials/* n4:");
+        run("n4", "ip route add unreachable 10.0.0.1");
+        awaitOutput(
+                start(
+                        "n4",
+                        "rumor daemon --secret-file cluster.secret --access-file access --data-dir data"
+                                + " --listen 10.0.0.4:7400 --seeds 10.0.0.1"
+                                + " --http 0.0.0.0:7500 --consul-http 127.0.0.1:8500"),
+                " ready on ");
+        List<Program> programs = List.of(
+                start("n4", "env SSL_CERT_FILE=data/https.crt python3 follow.py https://10.0.0.4:7500 shop/"),
+                start("n4", "env NODE_EXTRA_CA_CERTS=data/https.crt node follow.mjs https://10.0.0.4:7500 shop/"));
+        programs.forEach(each -> awaitOutput(each, "503"));
+
+        run("n4", "ip route delete unreachable 10.0.0.1");
+
+        programs.forEach(each -> awaitOutput(each, "'shop/rate': '100'"));
+    }
+
+    private void theWebServerReadsThroughTheConsulApi() throws IOException {
+        String bearer = Token.read(directory.resolve("n4/app.token")).bearer();
+        start("n4", "env CONSUL_HTTP_TOKEN=" + bearer + " python3 web.py 7700 8500");
+        await().untilAsserted(() -> run("n4", "curl --fail http://127.0.0.1:7700/"));
+    }
+
+    private void theFeatureFlagsArrive() {
+        run("ops", "rumor import flags --prefix flags/");
+        Program watcher = start("n4", "rumor watch flags/ --write live --exec 'node shop.mjs --check' --node 10.0.0.1");
+        awaitOutput(watcher, "the flags work");
+        watcher.stop();
+    }
+
+    /// Only the checks of the new cluster get several attempts. A change of access must hold when its command ends.
+    private void type(DocumentationPage.Example example) {
+        String command = example.command();
+        if (command.matches("(export|umask) .*")) {
+            profiles.merge(example.host(), command + "\n", String::concat);
+        } else if (command.startsWith("rumor daemon")) {
+            awaitOutput(start(example.host(), command), " ready on ");
+        } else if (command.matches("(python3|node) .*")) {
+            followers.add(start(example.host(), command));
+            awaitOutput(followers.getLast(), String.join("\n", example.output()));
+        } else if (command.matches("rumor doctor|curl .*/ready")) {
+            await().untilAsserted(() -> compare(example));
+        } else {
+            compare(example);
+        }
+    }
+
+    private void compare(DocumentationPage.Example example) {
+        Program program = shell(example.host(), example.command());
+        program.exitCode();
+        ExampleTerminals.assertOutput(example, program.outputLines());
+    }
+
+    private String run(String host, String command) {
+        Program program = shell(host, command);
+        assertThat(program.exitCode()).as("%s: %s", command, output(program)).isZero();
+        return output(program);
+    }
+
+    /// The program replaces its shell, so it ends with the hosts.
+    private Program start(String host, String command) {
+        return shell(host, "exec " + command);
+    }
+
+    private Program shell(String host, String command) {
+        return hosts.get(host).shell(profiles.get(host) + command);
+    }
+
+    private static void awaitOutput(Program program, String text) {
+        await().untilAsserted(() -> assertThat(output(program)).contains(text));
+    }
+
+    private static String output(Program program) {
+        return String.join("\n", program.outputLines());
+    }
+}

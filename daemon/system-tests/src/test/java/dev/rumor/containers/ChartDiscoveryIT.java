@@ -1,0 +1,201 @@
+package dev.rumor.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.deploy.Checkout;
+import dev.rumor.deploy.HelmChart;
+import dev.rumor.docs.DocumentationPage;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import dev.rumor.OneAtATime;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs a pod of the Helm chart, CoreDNS and an application as containers in a network without a route out. The
+/// aliases of Docker replace the names that Kubernetes gives to services and pods.
+@ExtendWith({Docker.class, RumorImage.Builder.class})
+@OneAtATime
+@Tag("kubernetes")
+class ChartDiscoveryIT {
+
+    private static final String PYTHON = System.getenv().getOrDefault("PYTHON_IMAGE", "python:3.13-slim");
+    private static final String COREDNS = System.getenv().getOrDefault("COREDNS_IMAGE", "coredns/coredns:1.12.1");
+    private static final String SERVICE = "rumor-client.rumor.svc";
+
+    private static final String OVER_TCP = """
+        import os, socket
+        os.environ["RES_OPTIONS"] = "use-vc"
+        print(socket.gethostbyname("web.service.rumor"))
+        """;
+
+    private static final String STATUS = """
+        import ssl, sys, urllib.request as http
+        request = http.Request(sys.argv[1] + "/v1/agent/services", headers={"Host": sys.argv[2]})
+        try:
+            print(http.urlopen(request, context=ssl._create_unverified_context()).status)
+        except http.HTTPError as error:
+            print(error.code, error.read().decode())
+        """;
+
+    /// The name of the network, and the prefix of the volumes.
+    private final String id = "rumor-chart-" + UUID.randomUUID();
+
+    private final List<String> containers = new ArrayList<>();
+    private RumorImage image;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void createNetworkAndSecret(RumorImage built) {
+        image = built;
+        Docker.run("network", "create", "--internal", id);
+        Docker.run(
+                "run",
+                "--rm",
+                "--network=none",
+                volume("credentials"),
+                image.name(),
+                "init",
+                "/credentials",
+                "--as=web",
+                "--allow=register web",
+                "--bearer-file=/credentials/token");
+        // The permissions that the kubelet gives to the volumes of a pod with fsGroup.
+        Docker.run(
+                "run",
+                "--rm",
+                "--network=none",
+                volume("credentials"),
+                volume("data"),
+                RumorImage.DEBIAN,
+                "sh",
+                "-ec",
+                "chmod 440 /credentials/*; mkdir /data/lost+found; chown -R 0:65532"
+                        + " /credentials /data; chmod -R 770 /data");
+    }
+
+    @AfterEach
+    void remove() {
+        containers.forEach(each -> Docker.run("rm", "--force", "--volumes", each));
+        Docker.run("network", "rm", id);
+        Docker.run("volume", "rm", "--force", id + "-credentials", id + "-data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"StatefulSet, https", "DaemonSet, http"})
+    void anUpgradeEnablesDiscoveryAndKeepsTheData(String kind, String scheme) throws IOException {
+        String values = "kind: " + kind + "\ninsecure: " + scheme.equals("http");
+        String before = startPod(HelmChart.render(values));
+        rumor(before, "service add beside --port 7500");
+        Docker.run("stop", "--time=60", before);
+
+        List<HasMetadata> objects = HelmChart.render(values + "\ndiscovery: {enabled: true}");
+        String daemon = startPod(objects);
+        String url = scheme + "://" + SERVICE + ":8500";
+        ExampleApplication web = startApplication(url, startCoreDns(objects, daemon));
+        eventually(() -> assertThat(web.fetch("web.service.consul", "8080/")).containsExactly(web.greeting()));
+        eventually(() -> assertThat(web.python(OVER_TCP)).isEqualTo(address(web.container())));
+        // This instance has the address that its member advertises.
+        eventually(
+                () -> assertThat(web.fetch("beside.service.rumor", "7500/live")).hasSize(1));
+
+        assertThat(web.python(STATUS, url, "rumor-client.example.org")).startsWith("421");
+        if (scheme.equals("https")) {
+            assertThat(web.python(STATUS, url, SERVICE)).contains("403", "requires a token");
+            assertThat(web.python(STATUS, url.replace("https", "http"), SERVICE))
+                    .contains("403", "must use https");
+        }
+        Docker.run("stop", "--time=60", web.container());
+        assertThat(rumor(daemon, "service list")).contains("beside").doesNotContain("web");
+    }
+
+    private String startPod(List<HasMetadata> objects) {
+        PodSpec pod = HelmChart.pod(objects);
+        var user = pod.getSecurityContext();
+        List<String> words = new ArrayList<>(List.of("--hostname=rumor-0", "--read-only", "--cap-drop=ALL"));
+        words.add("--user=" + user.getRunAsUser() + ":" + user.getRunAsGroup());
+        pod.getVolumes().stream()
+                .filter(each -> each.getSecret() != null)
+                .forEach(each -> words.add(volume(each.getName()) + ":ro"));
+        for (String name : List.of("rumor", SERVICE, "rumor-0.rumor.rumor.svc.cluster.local")) {
+            words.add("--network-alias=" + name);
+        }
+        words.addAll(List.of("--tmpfs=/tmp:exec", volume("data"), image.name(), "daemon"));
+        HelmChart.settings(objects, "rumor-0").forEach((name, value) -> words.add("--" + name + "=" + value));
+        String daemon = start(words.toArray(String[]::new));
+        eventually(() -> assertThat(Docker.run("logs", daemon)).contains("rumor-0 ready on"));
+        return daemon;
+    }
+
+    /// Uses the block of the documentation, with the target of the DNS service.
+    private String startCoreDns(List<HasMetadata> objects, String daemon) throws IOException {
+        int port = HelmChart.service(objects, "rumor-dns")
+                .getPorts()
+                .getFirst()
+                .getTargetPort()
+                .getIntVal();
+        String block = DocumentationPage.read("docs/guides/kubernetes.md")
+                .blocks("text")
+                .findFirst()
+                .orElseThrow()
+                .text();
+        assertThat(block).contains("ADDRESS");
+        Path file = Files.writeString(
+                directory.resolve("Corefile"), block.replace("ADDRESS", address(daemon) + ":" + port));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        return start("--volume=" + file + ":/Corefile:ro", COREDNS, "-conf", "/Corefile");
+    }
+
+    private ExampleApplication startApplication(String url, String nameServer) {
+        return new ExampleApplication(start(
+                "--dns=" + address(nameServer),
+                "--env=CONSUL_HTTP_ADDR=" + url,
+                "--env=CONSUL_HTTP_TOKEN_FILE=" + (url.startsWith("https") ? "/credentials/token" : ""),
+                "--env=CONSUL_HTTP_SSL_VERIFY=false",
+                volume("credentials"),
+                "--volume=" + Checkout.ROOT.resolve("deploy/example") + ":/example:ro",
+                PYTHON,
+                "python3",
+                "/example/web.py",
+                "--reachable-from=" + SERVICE));
+    }
+
+    private String start(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("docker", "create", "--no-healthcheck", "--network=" + id));
+        command.addAll(List.of(arguments));
+        containers.add(Docker.execute(command, Map.of()));
+        return Docker.run("start", containers.getLast());
+    }
+
+    private String volume(String name) {
+        return "--volume=" + id + "-" + name + ":/" + name;
+    }
+
+    private static String rumor(String daemon, String words) {
+        return Docker.run(("exec " + daemon + " rumor " + words).split(" "));
+    }
+
+    private static String address(String container) {
+        return Docker.run("inspect", "--format={{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}", container);
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().ignoreExceptionsInstanceOf(Docker.CommandFailedException.class).untilAsserted(assertion);
+    }
+}

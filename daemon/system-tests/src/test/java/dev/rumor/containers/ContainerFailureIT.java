@@ -1,0 +1,266 @@
+package dev.rumor.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import dev.rumor.OneAtATime;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testcontainers.containers.Network;
+
+/// Causes failures in a cluster of five containers while clients broadcast, for example by killing a container
+/// or dropping packets. Afterwards all daemons must have all acknowledged records. The tests print the time that
+/// this takes. They share a cluster until one of them fails.
+@ExtendWith({Docker.class, RumorImage.Builder.class})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OneAtATime
+@Tag("containers")
+class ContainerFailureIT {
+
+    private static final Duration PARTITION = Duration.ofMinutes(1);
+
+    private ContainerCluster cluster;
+    private boolean isRecovered;
+
+    @BeforeEach
+    void startCluster(RumorImage image) {
+        if (!isRecovered) {
+            removeAll();
+            cluster = new ContainerCluster(image, 5);
+        }
+        isRecovered = false;
+        cluster.startClients(cluster.daemons());
+        cluster.awaitAcknowledged(100);
+    }
+
+    @AfterEach
+    void stopClients() {
+        cluster.stopClients();
+    }
+
+    @AfterAll
+    void removeAll() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    /// Waits until the cluster has recovered. Otherwise the next test starts a new cluster.
+    private void awaitRecovery(String after, long since) {
+        cluster.stopClients();
+        cluster.awaitCommitted(after, since);
+        isRecovered = true;
+    }
+
+    @Test
+    void aClientOnAnotherHostCannotRemoveMembersWithoutEncryption() {
+        String n1 = cluster.daemon(1).networkSettings().getIpAddress();
+        assertThatThrownBy(() -> cluster.daemon(2).rumor("leave", "--node", n1))
+                .hasMessageContaining("only programs on its host can remove members");
+    }
+
+    @Test
+    void aPausedDaemonIsReportedAsMissingAndCatchesUp() {
+        DaemonContainer n3 = cluster.daemon(3);
+        n3.pause();
+        cluster.awaitMissing(n3, cluster.daemon(1));
+        cluster.awaitAcknowledged(500);
+        long start = System.nanoTime();
+        n3.unpause();
+        awaitRecovery("one daemon was paused", start);
+    }
+
+    @Test
+    void aKilledDaemonCatchesUpAfterItsRestart() {
+        cluster.daemon(2).kill();
+        cluster.awaitAcknowledged(500);
+        long start = System.nanoTime();
+        cluster.daemon(2).restart();
+        awaitRecovery("a killed daemon was restarted", start);
+    }
+
+    /// Waits for the other daemons before the kill, because records that only n4 has stored are lost with its
+    /// volume.
+    @Test
+    void aKilledDaemonThatLostItsVolumeReceivesAllRecords() {
+        DaemonContainer n4 = cluster.daemon(4);
+        cluster.stopClients();
+        cluster.awaitCommitted("the last broadcast");
+        n4.kill();
+        cluster.startClients(cluster.others(n4));
+        cluster.awaitAcknowledged(500);
+        long start = System.nanoTime();
+        n4.replace();
+        awaitRecovery("a killed daemon was restarted without its volume", start);
+        cluster.startClients(List.of(n4));
+        cluster.awaitAcknowledged(20);
+        awaitRecovery("its next broadcast", System.nanoTime());
+    }
+
+    @Test
+    void aDaemonWithANewAddressCatchesUp() {
+        DaemonContainer n5 = cluster.daemon(5);
+        String address = n5.networkSettings().getIpAddress();
+        n5.disconnect();
+        cluster.awaitAcknowledged(500);
+        // This container can take the address that is now free.
+        String otherContainer = Docker.run(
+                "run", "--detach", "--network", cluster.network().getId(), RumorImage.DEBIAN, "sleep", "600");
+        try {
+            long start = System.nanoTime();
+            n5.reconnect();
+            assertThat(n5.networkSettings().getIpAddress()).isNotEqualTo(address);
+            awaitRecovery("a new address", start);
+        } finally {
+            Docker.run("rm", "--force", "--volumes", otherContainer);
+        }
+    }
+
+    @Test
+    void noRecordIsLostWhenPacketsAreLost() {
+        PacketFilter.require();
+        cluster.daemons().forEach(each -> new PacketFilter(each).dropRandomly(0.2));
+        try {
+            cluster.awaitAcknowledged(1_000);
+            cluster.stopClients();
+            cluster.awaitEqualRecords("the last broadcast, with 20 % packet loss", cluster.daemons());
+        } finally {
+            cluster.daemons().forEach(each -> new PacketFilter(each).clear());
+        }
+        awaitRecovery("the packet loss ended", System.nanoTime());
+    }
+
+    /// The daemons receive the records over other members.
+    @Test
+    void recordsReachAllDaemonsDespiteBlockedConnections() {
+        PacketFilter.require();
+        List<PacketFilter> filters = List.of(new PacketFilter(cluster.daemon(2)), new PacketFilter(cluster.daemon(5)));
+        filters.get(0).dropFrom(cluster.daemon(1));
+        filters.get(1).dropFrom(cluster.daemon(4));
+        try {
+            cluster.awaitAcknowledged(1_000);
+            cluster.stopClients();
+            cluster.awaitEqualRecords("the last broadcast, with n1 to n2 and n4 to n5 blocked", cluster.daemons());
+        } finally {
+            filters.forEach(PacketFilter::clear);
+        }
+        awaitRecovery("the connections were restored", System.nanoTime());
+    }
+
+    /// While one daemon is disconnected for a minute, clients write the same keys on both sides.
+    @Test
+    void allDaemonsHaveEqualKeysAfterAPartition() {
+        DaemonContainer n1 = cluster.daemon(1);
+        DaemonContainer n5 = cluster.daemon(5);
+        cluster.stopClients();
+        n1.rumor("set", "--wait", "all", "--within", "1m", "shared", "before");
+        Set<String> lost = new ConcurrentSkipListSet<>();
+        try (RumorClient client = n1.client();
+                KeyWatch watch = client.watch("", "")) {
+            Thread.ofVirtual()
+                    .start(() -> watch.forEachRemaining(event -> {
+                        if (event instanceof KeyEvent.Conflict(KeyValue value, KeyValue winner)) {
+                            lost.add(value.key());
+                        }
+                    }));
+            n5.disconnect();
+            int writes = 0;
+            for (long end = System.nanoTime() + PARTITION.toNanos(); System.nanoTime() < end; writes++) {
+                n1.rumor("set", "shared", "connected " + writes);
+                n5.rumor("set", "shared", "disconnected " + writes);
+                n5.rumor("set", "n5/" + writes, "value");
+            }
+            int size = writes + 1;
+            long start = System.nanoTime();
+            n5.reconnect();
+            await("equal keys").until(() -> {
+                List<List<KeyValue>> maps =
+                        cluster.daemons().stream().map(ContainerFailureIT::keys).toList();
+                return maps.getFirst().size() == size
+                        && maps.stream().distinct().count() == 1;
+            });
+            System.out.printf(
+                    Locale.ROOT,
+                    "five containers had equal keys %.2f s after one of them was connected again%n",
+                    (System.nanoTime() - start) / 1e9);
+            await("the conflict is reported").until(() -> lost.equals(Set.of("shared")));
+        }
+        awaitRecovery("one daemon was disconnected", System.nanoTime());
+    }
+
+    private static List<KeyValue> keys(DaemonContainer daemon) {
+        try (RumorClient client = daemon.client()) {
+            return client.list("");
+        } catch (RumorException unreachable) {
+            return List.of();
+        }
+    }
+
+    /// The sixth daemon is in another network. It is connected to the others only through proxies on this host.
+    @Test
+    void aDaemonWithHighLatencyCanJoinAndBroadcast(RumorImage image) {
+        Duration delay = Duration.ofMillis(100);
+        try (Network remoteNetwork = Network.newNetwork()) {
+            DaemonContainer remote = new DaemonContainer(image, remoteNetwork, "far");
+            try (remote;
+                    DelayingProxy toRemote = new DelayingProxy(remote.address(), delay);
+                    DelayingProxy toCluster =
+                            new DelayingProxy(cluster.daemon(1).address(), delay)) {
+                remote.withOptions(
+                        "--seeds", ContainerCluster.gateway(remoteNetwork) + ":" + toCluster.port(),
+                        "--advertise", ContainerCluster.gateway(cluster.network()) + ":" + toRemote.port());
+                long start = System.nanoTime();
+                cluster.add(remote);
+                cluster.startClients(List.of(remote));
+                cluster.awaitAcknowledged(1_000);
+                cluster.stopClients();
+                cluster.awaitCommitted("a daemon with a latency of 100 ms joined", start);
+                start = System.nanoTime();
+                assertThat(cluster.broadcast(remote, "--wait", "all", "--within", "30s")
+                                .getExitCode())
+                        .isZero();
+                System.out.printf(
+                        Locale.ROOT,
+                        "a daemon with a latency of 100 ms received all receipts within %.2f s%n",
+                        (System.nanoTime() - start) / 1e9);
+                assertThat(remote.rumor("leave")).contains("far has left");
+                cluster.remove(remote);
+            }
+        }
+        awaitRecovery("it left", System.nanoTime());
+    }
+
+    @Test
+    void daemonsCanBeRestartedOneByOneUnderLoad() {
+        long start = System.nanoTime();
+        for (DaemonContainer each : cluster.daemons()) {
+            each.stopDaemon();
+            assertThat(each.state().getExitCodeLong())
+                    .as("exit code of " + each)
+                    .isZero();
+            each.restart();
+            each.awaitConnections(4);
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "five containers restarted one after the other in %.2f s%n",
+                (System.nanoTime() - start) / 1e9);
+        awaitRecovery("the last of five restarts", System.nanoTime());
+    }
+}
