@@ -43,7 +43,7 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-XX:CompileThresholdScaling=4</arg>
-                <arg>-J-Xmn512m</arg>
+                <arg>-J-Xms512m</arg>
                 <arg>-J-XX:MetaspaceSize=128m</arg>
               </compilerArgs>
               <showWarnings>false</showWarnings>
