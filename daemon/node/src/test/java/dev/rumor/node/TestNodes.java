@@ -60,6 +60,8 @@ public final class TestNodes implements AutoCloseable {
     public List<Rumor> startThree() throws IOException {
         Rumor first = start("n1");
         start("n2", first);
+        // Two nodes that join at the same time often need two seconds more.
+        await().until(() -> all.stream().allMatch(each -> seesCompleteCluster(each, 2)));
         start("n3", first);
         await().until(() -> all.stream().allMatch(each -> seesCompleteCluster(each, 3)));
         return all;
