@@ -21,6 +21,7 @@ import dev.rumor.api.Authenticator;
 import dev.rumor.node.ListenerSubscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -387,10 +388,12 @@ class ArchitectureTest {
     private static DescribedPredicate<JavaClass> inModule(String directory) {
         Pattern location = Pattern.compile(
                 "/" + directory + "/target/classes/|/rumor-" + directory.replaceAll(".*/", "") + "-[^/]*\\.jar!");
-        return DescribedPredicate.describe("in the module " + directory, type -> type.getBaseComponentType()
-                .getSource()
-                .filter(source -> location.matcher(source.getUri().toString()).find())
-                .isPresent());
+        Set<JavaClass> members = CLASSES.stream()
+                .filter(type -> location.matcher(type.getSource().orElseThrow().getUri().toString())
+                        .find())
+                .collect(Collectors.toSet());
+        return DescribedPredicate.describe(
+                "in the module " + directory, type -> members.contains(type.getBaseComponentType()));
     }
 
     @ParameterizedTest
