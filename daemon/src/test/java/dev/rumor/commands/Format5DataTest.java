@@ -46,7 +46,7 @@ class Format5DataTest extends SampleCluster {
         Result refused = run(node, "apply", "--once", sample.resolve("web.toml").toString());
 
         assertThat(refused.code()).isOne();
-        assertThat(refused.errors()).contains("manifest");
+        assertThat(refused.errors()).contains("web/ is not signed");
         assertThat(sample.resolve("web/site.conf")).hasContent("listen 8080;\nserver 127.0.0.1:8083;\nworkers 3;\n");
     }
 

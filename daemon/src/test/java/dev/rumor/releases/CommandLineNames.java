@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,11 +34,15 @@ final class CommandLineNames {
             Pattern.compile("unknown (?:environment variable|setting) ([\\w-]+)|([\\w-]+) in .* is no setting");
 
     private final Release release;
+    private final Function<String[], List<String>> commands;
     private final Path directory;
     private final Set<String> candidates;
 
-    CommandLineNames(Release release, Path directory, Set<String> candidates) {
+    /// @param commands runs a command that must succeed, and returns its output
+    CommandLineNames(
+            Release release, Function<String[], List<String>> commands, Path directory, Set<String> candidates) {
         this.release = release;
+        this.commands = commands;
         this.directory = directory;
         this.candidates = candidates;
     }
@@ -63,7 +68,7 @@ final class CommandLineNames {
 
     /// @param command one word, or two for a subcommand such as `rollout start`
     private Stream<String> namesOfCommand(String command) {
-        String help = String.join("\n", release.run(directory, words(command, "--help")));
+        String help = String.join("\n", commands.apply(words(command, "--help")));
         Set<String> options = find(OPTION, help).collect(Collectors.toCollection(TreeSet::new));
         for (String option : withPrefix(candidates, "option " + command + " ")) {
             // The prefix also matches the options of subcommands.

@@ -98,7 +98,7 @@ final class JavaClient implements AutoCloseable {
     }
 
     /// @param target an object, or a class for static methods and for `new`
-    private static Object call(Object target, String method, Object... arguments) {
+    static Object call(Object target, String method, Object... arguments) {
         try {
             return new Expression(target, method, arguments).getValue();
         } catch (RuntimeException e) {

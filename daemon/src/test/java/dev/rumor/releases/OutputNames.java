@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,6 +32,7 @@ final class OutputNames {
     private static final byte[] NOT_TEXT = {(byte) 0xff};
 
     private final Release release;
+    private final Function<String[], List<String>> commands;
     private final Path directory;
     private final Set<String> names = new ConcurrentSkipListSet<>();
     private final Host n1;
@@ -39,8 +41,10 @@ final class OutputNames {
     /// Deletes its records at once, so that its readers get gaps.
     private final Host n3;
 
-    OutputNames(Release release, Path directory) {
+    /// @param commands runs a command that must succeed, and returns its output
+    OutputNames(Release release, Function<String[], List<String>> commands, Path directory) {
         this.release = release;
+        this.commands = commands;
         this.directory = directory;
         n1 = new Host(directory, "n1", "--data-dir=n1");
         n2 = new Host(directory, "n2", "--data-dir=n2", "--seeds", n1.address(), "--log-format=json");
@@ -59,32 +63,21 @@ final class OutputNames {
             await("three active members").until(() -> all.stream().allMatch(each -> activeMembers(each) == all.size()));
             useRecords();
             useGaps();
-            // Release 0.1 has no keys.
-            if (n1.get("/v1/keys").statusCode() != 404) {
-                useKeys();
-                useKeysOverHttp();
-            }
-            // Release 0.3 has added these features.
-            if (n1.get("/v1/rollouts").statusCode() != 404) {
-                useHistory();
-                useImport();
-                useServices();
-                useRollouts();
-            }
-            // Release 0.4 has added backups, the doctor and deployments.
-            if (String.join("\n", release.run(directory, "help")).contains("  backup  ")) {
-                useBackups();
-                useDoctor();
-                useSchemas();
-                useDeployments();
-            }
-            // Release 0.5 can forget readers.
-            if (n1.get("/openapi.yaml").body().contains("operationId: forgetReader")) {
-                forgetReaders();
-            }
+            useKeys();
+            useKeysOverHttp();
+            useHistory();
+            useImport();
+            useServices();
+            useRollouts();
+            useBackups();
+            useDoctor();
+            useSchemas();
+            useDeployments();
+            forgetReaders();
             useStatus();
             removeMembers();
         }
+        useSecuredNode();
         return names;
     }
 
@@ -104,7 +97,7 @@ final class OutputNames {
     private void useRecords() {
         String id = command(n1, "broadcast", "text").get("id").asString();
         command(n1, "broadcast --wait=all", "--within=" + TestTimeout.OPTION, "text");
-        command(n1, "broadcast", "--file=binary");
+        command(n1, "broadcast", "--file=" + file("binary"));
         command(n1, "read");
         command(n1, "tail", "--from=start", "--limit=3");
         command(n1, "status ID", id);
@@ -129,7 +122,7 @@ final class OutputNames {
 
     private void useKeys() {
         command(n1, "set", "text", "1", "--ttl=1h");
-        command(n1, "set", "binary", "--file=binary", "--while-up");
+        command(n1, "set", "binary", "--file=" + file("binary"), "--while-up");
         command(n1, "set --wait=all", "--within=" + TestTimeout.OPTION, "deleted", "1");
         command(n1, "delete --wait=all", "--within=" + TestTimeout.OPTION, "deleted");
         command(n1, "get", "text");
@@ -167,7 +160,7 @@ final class OutputNames {
 
     private void useHistory() {
         await("a cluster version with messages").until(() -> !clusterVersion(n1).equals("0.2"));
-        command(n1, "set", "edited", "--file=binary", "--ttl=1h");
+        command(n1, "set", "edited", "--file=" + file("binary"), "--ttl=1h");
         command(n1, "delete", "edited");
         command(n1, "set", "edited", "1", "--message=first");
         command(n1, "set", "edited", "2");
@@ -175,6 +168,7 @@ final class OutputNames {
         command(n1, "revert", "edited");
         command(n1, "revert --wait=all", "--within=" + TestTimeout.OPTION, "edited");
         command(n1, "history", "edited");
+        command(n1, "history --all", "--since=1h");
         command(n1, "history --purge", "edited", "--yes");
         run("history of a missing key", "history", "missing", "--node=" + n1.address());
     }
@@ -185,15 +179,15 @@ final class OutputNames {
 
     private void useImport() throws IOException {
         Files.writeString(directory.resolve("keys.env"), "imported=1\n");
-        command(n1, "import --dry-run", "keys.env");
-        command(n1, "import", "keys.env");
+        command(n1, "import --dry-run", file("keys.env"));
+        command(n1, "import", file("keys.env"));
     }
 
     private void useBackups() {
-        command(n1, "backup", "keys.backup");
+        command(n1, "backup", file("keys.backup"));
         command(n1, "set", "imported", "2");
-        command(n1, "restore --prefix=imported --dry-run", "keys.backup");
-        command(n1, "restore --prefix=imported", "keys.backup", "--yes");
+        command(n1, "restore --prefix=imported --dry-run", file("keys.backup"));
+        command(n1, "restore --prefix=imported", file("keys.backup"), "--yes");
         run("restore --dry-run", "restore", "keys.backup", "--dry-run", "--json");
         run("restore --data-dir", "restore", "keys.backup", "--data-dir=restored", "--json");
     }
@@ -238,7 +232,7 @@ final class OutputNames {
 
     private void useSchemas() throws IOException {
         Files.writeString(directory.resolve("schema.json"), "{\"type\": \"object\"}");
-        command(n1, "schema set", "edited", "--json-schema=schema.json");
+        command(n1, "schema set", "edited", "--json-schema=" + file("schema.json"));
         command(n1, "schema list");
         command(n1, "schema delete", "edited");
         addResponse(
@@ -259,7 +253,7 @@ final class OutputNames {
         request("GET /v1/usage/ID", "", "deployed");
         String body = "{\"changes\":[{\"key\":\"deployed\",\"value\":\"2\"}],\"allow_untested\":true}";
         addResponse("POST /v1/deployments", n1.send("POST", "/v1/deployments?dry_run", body, BodyHandlers.ofString()));
-        command(n1, "deploy --dry-run", "keys.env", "--allow-untested");
+        command(n1, "deploy --dry-run", file("keys.env"), "--allow-untested");
         String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address();
         try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {
             await("a deployment that needs an approval").until(() -> hasLine(deploy, "\"awaits_approval\":true"));
@@ -282,6 +276,22 @@ final class OutputNames {
         request("DELETE /v1/usage", "?prefix=KEY&client=once&host=n1");
     }
 
+    private void useSecuredNode() throws IOException {
+        String admin = "--token-file=" + file("token");
+        try (SecuredCluster cluster = new SecuredCluster(directory, release)) {
+            Host host = cluster.addHost("n4").start(release).awaitReady();
+            await("readiness of " + host).until(() -> host.get("/ready").statusCode() == 200);
+            command(host, "access grant", "ci", "--allow=metrics", admin);
+            command(host, "access change", "ci", "--expires=1d", admin);
+            command(host, "access list", admin);
+            addFields("http GET /v1/tokens 200 ", cluster.getJson(host, "/v1/tokens"));
+            command(host, "access revoke", "ci", admin);
+            command(host, "import --sign", file("keys.env"), "--prefix=signed/", admin);
+            names.addAll(DeclaredNames.ofMetrics(cluster.get(host, "/metrics")));
+            names.addAll(new JobNames(release, directory, cluster, host).collect());
+        }
+    }
+
     private int soakingMembers(String rollout) {
         return parse(n1.get("/v1/rollouts/" + rollout).body())
                 .at("/stages/0/soaking")
@@ -302,10 +312,7 @@ final class OutputNames {
         command(n3, "leave", "--within=" + TestTimeout.OPTION);
         n2.close();
         n2.log().stream().filter(line -> line.startsWith("{")).forEach(line -> addFields("json log ", parse(line)));
-        // Release 0.4 has added these commands.
-        if (release.run(directory, "--help").stream().anyMatch(line -> line.startsWith("  data "))) {
-            useData();
-        }
+        useData();
         run("unreachable node", "status", "--node=" + n2.address());
         run("wait that times out", "broadcast", "text", "--wait=all", "--within=1ms", "--node=" + n1.address());
         // This metric exists only when a member has lacked records for some seconds. The tools run in the meantime.
@@ -341,6 +348,10 @@ final class OutputNames {
         }
     }
 
+    private String file(String name) {
+        return directory.resolve(name).toString();
+    }
+
     /// Runs a command with `--json`.
     ///
     /// @param title the command, with the options that change its fields; `ID` stands for an argument
@@ -349,7 +360,7 @@ final class OutputNames {
         List<String> all = new ArrayList<>(List.of(title.replace(" ID", "").split(" ")));
         all.addAll(List.of("--json", "--node=" + host.address(), "--timeout=" + TestTimeout.OPTION));
         all.addAll(List.of(arguments));
-        List<JsonNode> lines = release.run(directory, all.toArray(String[]::new)).stream()
+        List<JsonNode> lines = commands.apply(all.toArray(String[]::new)).stream()
                 .map(OutputNames::parse)
                 .toList();
         lines.forEach(line -> addFields("json " + title + " ", line));

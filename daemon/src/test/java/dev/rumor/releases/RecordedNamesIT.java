@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// The program still has each name that a release had: commands, options, settings, JSON fields, routes, metrics
 /// and so on. `compatibility/names` has a list for each release, with one name on each line.
 ///
+/// With `-Dtest.sample=true`, most commands run in this JVM instead of through the launcher.
+///
 /// `-Dnames.record=VERSION` also writes a new list from this checkout, or from the built checkout in
-/// `-Dnames.checkout`.
+/// `-Dnames.checkout`, which must have each feature that [OutputNames] uses.
 @Tag("promises")
 class RecordedNamesIT {
 
@@ -85,10 +88,13 @@ class RecordedNamesIT {
         Release release = Release.inCheckout(checkout, checkout.toString());
         Path scratch = Files.createTempDirectory(directory, "names");
         SortedSet<String> names = new TreeSet<>();
-        try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
+        try (LoadedProgram loaded = new LoadedProgram(release.newClassLoader());
+                ExecutorService threads = Executors.newSingleThreadExecutor()) {
+            Function<String[], List<String>> commands =
+                    Boolean.getBoolean("test.sample") ? loaded::run : arguments -> release.run(scratch, arguments);
             Future<Set<String>> commandLine =
-                    threads.submit(new CommandLineNames(release, scratch, candidates)::collect);
-            names.addAll(new OutputNames(release, scratch).collect());
+                    threads.submit(new CommandLineNames(release, loaded::run, scratch, candidates)::collect);
+            names.addAll(new OutputNames(release, commands, scratch).collect());
             names.addAll(commandLine.get());
         }
         names.addAll(DeclaredNames.ofClientProtocol(release));
