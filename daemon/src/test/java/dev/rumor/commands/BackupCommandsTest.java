@@ -172,6 +172,15 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aRestoreWithoutGrantsPrintsOnlyItsJson() {
+        run(0, "set a 1");
+        run(0, "backup FILE");
+        assertThat(offline(0, "restore FILE --data-dir DIR/new --name first --json"))
+                .startsWith("{")
+                .hasLineCount(1);
+    }
+
+    @Test
     void aNewClusterStartsFromTheFile() throws IOException {
         run(0, "set a 1");
         run(0, "backup FILE");

@@ -16,18 +16,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One failure detector with a link to [#NEIGHBOUR], which answers its heartbeats. The test sends all reports.
-final class ScriptedCluster implements Clock, Roster, Network, Peer {
+public final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
-    static final Origin SELF = new Origin("self", 1);
-    static final Origin NEIGHBOUR = new Origin("neighbour", 1);
-    static final Origin WITNESS = new Origin("witness", 1);
-    static final Origin DISTANT = new Origin("distant", 1);
+    public static final Origin SELF = new Origin("self", 1);
+    public static final Origin NEIGHBOUR = new Origin("neighbour", 1);
+    public static final Origin WITNESS = new Origin("witness", 1);
+    public static final Origin DISTANT = new Origin("distant", 1);
     static final String GENUINE = "genuine";
 
     private static final long STEP_NANOS = Duration.ofMillis(10).toNanos();
 
     final Verdicts verdicts;
-    final FailureDetector detector;
+    public final FailureDetector detector;
     final List<Report> sentReports = new ArrayList<>();
     final Map<Peer, List<Message.Reports>> sentTo = new HashMap<>();
     final Map<Peer, List<Message.ReportIds>> sentIds = new HashMap<>();
@@ -42,7 +42,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     private long now;
     private long receivedAt;
 
-    ScriptedCluster(boolean hasSecurity) {
+    public ScriptedCluster(boolean hasSecurity) {
         this(hasSecurity, 0);
         run(Duration.ofSeconds(1));
     }
@@ -61,11 +61,11 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
         detector = new FailureDetector(SELF, this, timing, this, this, verdicts, new SplittableRandom(1));
     }
 
-    void receive(Report... reports) {
+    public void receive(Report... reports) {
         detector.received(this, new Message.Reports(List.of(reports), false, List.of()));
     }
 
-    void run(Duration time) {
+    public void run(Duration time) {
         run(time, STEP_NANOS);
     }
 
