@@ -92,8 +92,7 @@ class ArchitectureTest {
         storage    | storage net wire state protocol client.text
         security   | security api client
             access     | access security history api wire storage protocol client
-        tcp        | tcp access usage doctor history rollouts services requests api net \
-                     security host wire storage protocol client
+        tcp        | tcp api net security host wire storage protocol client
         history    | history api net storage state protocol client
         host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
@@ -109,7 +108,7 @@ class ArchitectureTest {
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access history services requests api security settings \
+        node       | node access doctor rollouts usage history services requests api net security settings \
                          tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
@@ -138,7 +137,7 @@ class ArchitectureTest {
         state   | entry store deletions map history apply sync cluster usage rollout
         client  | text wire security protocol shared json cli
         client.cli | common formats signing secrets template watch apply deploy
-        host    | records watch keys
+        host    | records feature watch keys
         storage | log keys legacy
         """)
     void aSubpackageUsesOnlyThoseBeforeIt(String parent, String order) {
@@ -157,6 +156,18 @@ class ArchitectureTest {
                     .resideInAnyPackage(packages.subList(k + 1, packages.size()).toArray(String[]::new))
                     .check(CLASSES);
         }
+    }
+
+    /// The first table excludes the other features, which have packages of their own.
+    @Test
+    void theTransportUsesTheKeysOnlyThroughInterfaces() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.rumor.tcp..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("dev.rumor.host.keys..", "dev.rumor.host.watch..", "dev.rumor.storage.keys..")
+                .check(CLASSES);
     }
 
     @Test
