@@ -400,7 +400,8 @@ class ArchitectureTest {
         Pattern location = Pattern.compile(
                 "/" + directory + "/target/classes/|/rumor-" + directory.replaceAll(".*/", "") + "-[^/]*\\.jar!");
         Set<JavaClass> members = CLASSES.stream()
-                .filter(type -> location.matcher(type.getSource().orElseThrow().getUri().toString())
+                .filter(type -> location.matcher(
+                                type.getSource().orElseThrow().getUri().toString())
                         .find())
                 .collect(Collectors.toSet());
         return DescribedPredicate.describe(

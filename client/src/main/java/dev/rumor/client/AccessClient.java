@@ -170,8 +170,8 @@ public final class AccessClient {
         return row.statement()
                 .filter(AccessStatement::isRevocation)
                 .map(first -> row.isOutdated() ? signer.signAgain(first) : first)
-                .orElseGet(() -> signer.revoke(
-                        row.subject(), row.name(), row.statement().isEmpty()));
+                .orElseGet(() ->
+                        signer.revoke(row.subject(), row.name(), row.statement().isEmpty()));
     }
 
     /// Leaves out orphaned grants, which the revocation of one more signer must not bring back.
@@ -231,8 +231,7 @@ public final class AccessClient {
     private AccessList find(String name) {
         AccessList found = read(Rights.parseName(Arguments.required(name, "name")));
         List<Row> rows = found.rows().stream()
-                .filter(each ->
-                        each.name().equals(name) || each.id().equals(name))
+                .filter(each -> each.name().equals(name) || each.id().equals(name))
                 .toList();
         return new AccessList(found.cluster(), found.clusterIds(), found.client(), rows);
     }

@@ -41,8 +41,7 @@ record BackupDownload(Connection connection) {
     }
 
     private BackupReply receive() {
-        return connection.next(
-                ClientReply.AnsweredCase.BACKUP, false, ClientReply::getBackup);
+        return connection.next(ClientReply.AnsweredCase.BACKUP, false, ClientReply::getBackup);
     }
 
     private static BackupSummary fromProtobuf(BackupEnd end) {

@@ -72,9 +72,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
 
     /// The `WatchReply.readable` of the last event. Empty if the daemon is too old to name these parts.
     Optional<List<String>> readable() {
-        return connection.isBeforeRelease05()
-                ? Optional.empty()
-                : Optional.of(readable);
+        return connection.isBeforeRelease05() ? Optional.empty() : Optional.of(readable);
     }
 
     /// Whether [#next] returns without waiting for the daemon.

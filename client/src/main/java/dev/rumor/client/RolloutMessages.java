@@ -65,9 +65,7 @@ final class RolloutMessages {
     static DeployReport result(RolloutReply reply, boolean isDryRun) {
         DeployResult result = new DeployResult(
                 reply.hasStatus() ? Optional.of(report(reply.getStatus(), List.of())) : Optional.empty(),
-                reply.getPreviousList().stream()
-                        .map(KeyMessages::fromProtobuf)
-                        .toList(),
+                reply.getPreviousList().stream().map(KeyMessages::fromProtobuf).toList(),
                 reply.getUnchanged(),
                 isDryRun);
         return new DeployReport(result, reply.getWarningsList());

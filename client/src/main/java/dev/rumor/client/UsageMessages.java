@@ -18,7 +18,9 @@ final class UsageMessages {
                 .map(host -> new KeyUsage.Host(
                         host.getName(),
                         Labels.parse(host.getState(), KeyUsage.HostState.INCOMPLETE),
-                        host.getClientsList().stream().map(UsageMessages::client).toList(),
+                        host.getClientsList().stream()
+                                .map(UsageMessages::client)
+                                .toList(),
                         host.getTruncated()))
                 .toList();
     }

@@ -74,7 +74,8 @@ final class MarkdownProblems {
             report(table, "a row is not part of a table");
         }
         if (table.getNext() instanceof Paragraph next
-                && next.getSourceSpans().getFirst().getLineIndex() == lines.getLast().getLineIndex() + 1) {
+                && next.getSourceSpans().getFirst().getLineIndex()
+                        == lines.getLast().getLineIndex() + 1) {
             report(next, "a table includes a line of text; add an empty line");
         }
     }

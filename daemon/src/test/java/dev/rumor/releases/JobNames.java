@@ -46,7 +46,8 @@ record JobNames(Release release, Path directory, SecuredCluster cluster, Host ho
         settings().forEach(each -> names.add("setting job " + each));
         applyTemplates();
         Files.readAllLines(directory.resolve("variables")).forEach(each -> names.add("variable job " + each));
-        Iterator<String> results = Files.readAllLines(directory.resolve("job/results")).iterator();
+        Iterator<String> results =
+                Files.readAllLines(directory.resolve("job/results")).iterator();
         TEMPLATES.lines().forEach(each -> names.add("template " + each + " " + results.next()));
         return names;
     }

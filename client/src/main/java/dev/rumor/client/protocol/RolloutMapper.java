@@ -30,8 +30,7 @@ public final class RolloutMapper {
             throw new IllegalArgumentException("the number of tolerated members must not be negative");
         }
         Optional<DeployPlan> plan = action.hasPlan() ? Optional.of(DeployMapper.plan(request)) : Optional.empty();
-        if (action == RolloutVerb.START
-                && !plan.orElseThrow().attributes().isEmpty()) {
+        if (action == RolloutVerb.START && !plan.orElseThrow().attributes().isEmpty()) {
             throw new IllegalArgumentException("a rollout cannot set flags");
         }
         OptionalInt tolerated = request.hasTolerated() ? OptionalInt.of(request.getTolerated()) : OptionalInt.empty();
@@ -42,7 +41,8 @@ public final class RolloutMapper {
 
     private static RolloutSpec toProtobuf(RolloutPlan plan) {
         return RolloutSpec.newBuilder()
-                .addAllChanges(plan.changes().stream().map(ProtobufMapper::toProtobuf).toList())
+                .addAllChanges(
+                        plan.changes().stream().map(ProtobufMapper::toProtobuf).toList())
                 .addAllStages(plan.stages().stream().map(RolloutStage::toString).toList())
                 .setSoakMs(TimeUnit.MILLISECONDS.convert(plan.soak()))
                 .setTolerated(plan.tolerated())

@@ -72,9 +72,7 @@ public record AccessList(String cluster, List<String> clusterIds, String client,
 
         /// An orphaned grant counts too, because a new signature makes it active.
         public boolean isCurrentToken() {
-            return !is(REVOKED)
-                    && !is(EXPIRED)
-                    && !id().equals(CERTIFICATE);
+            return !is(REVOKED) && !is(EXPIRED) && !id().equals(CERTIFICATE);
         }
 
         public boolean is(String state) {

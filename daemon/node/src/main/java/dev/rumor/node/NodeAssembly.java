@@ -116,8 +116,9 @@ final class NodeAssembly {
     }
 
     private MemberQueries newQueries() {
-        NodeSignatures signatures =
-                security == null ? null : new NodeSignatures(security, options.tcp().cluster());
+        NodeSignatures signatures = security == null
+                ? null
+                : new NodeSignatures(security, options.tcp().cluster());
         return new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), signatures));
     }
 
@@ -141,13 +142,15 @@ final class NodeAssembly {
     private Optional<AccessFeature> newAccess(MemberQueries queries, KeyValues keys) throws IOException {
         return security == null
                 ? Optional.empty()
-                : Optional.of(new AccessFeature(host, security, queries, keys, options.keys().history()));
+                : Optional.of(new AccessFeature(
+                        host, security, queries, keys, options.keys().history()));
     }
 
     private Doctor newDoctor(MemberQueries queries, KeyValues keys, Optional<ClusterAccess> access) {
         var parts = new Doctor.Host(
                 name, () -> host.view().stateWithConnectivity(), queries, host.loop(), access, host::isStopping);
-        return new Doctor(parts, keys, Optional.ofNullable(security), options.services().dataDir(), log);
+        return new Doctor(
+                parts, keys, Optional.ofNullable(security), options.services().dataDir(), log);
     }
 
     private void loadUsers(LocalRollouts rollouts, KeyValues keys, Event.Started started) {

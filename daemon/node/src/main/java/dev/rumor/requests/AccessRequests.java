@@ -65,8 +65,8 @@ record AccessRequests(NodeRequests parts, Principal client) {
         if (status.clusterVersion().isBefore(ClusterVersion.V0_5) && !older.isEmpty()) {
             throw new NodeException(
                     ErrorCode.NEEDS_UPGRADE,
-                    "grants and revocations need the cluster version 0.5: upgrade "
-                            + ReaderText.abridge(older) + " and remove --max-cluster-version there");
+                    "grants and revocations need the cluster version 0.5: upgrade " + ReaderText.abridge(older)
+                            + " and remove --max-cluster-version there");
         } else if (security.awaitsGrants()) {
             throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
         }

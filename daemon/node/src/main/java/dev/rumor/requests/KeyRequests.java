@@ -411,7 +411,10 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         Rights rights = client.rights();
         for (int k = 0; k < changes.size(); k++) {
             Checks.key(changes.get(k).key(), k);
-            Checks.allow(rights.changeDenial(changes.get(k).key(), changes.get(k).expected().isPresent()), k);
+            Checks.allow(
+                    rights.changeDenial(
+                            changes.get(k).key(), changes.get(k).expected().isPresent()),
+                    k);
         }
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         Runnable write = () -> {

@@ -141,9 +141,7 @@ public final class KnownClients {
             }
         }
         fileRows().stream()
-                .filter(each -> name.isEmpty()
-                        || name.equals(each.name())
-                        || name.equals(each.id()))
+                .filter(each -> name.isEmpty() || name.equals(each.name()) || name.equals(each.id()))
                 .forEach(each -> rows.put(each.subject(), each));
         return List.copyOf(rows.values());
     }

@@ -46,14 +46,16 @@ class SmallHeapsTest {
         Map<String, String> seeds = Map.of("seeds", TestNodes.address(ignoring));
         Rumor large = start("large", LARGE, seeds).ready().join();
         Rumor small = start("small", SMALL, seeds).ready().join();
-        await().until(() -> keys(large).limitedBy().equals("small") && keys(ignoring).limitedBy().equals("large"));
+        await().until(() -> keys(large).limitedBy().equals("small")
+                && keys(ignoring).limitedBy().equals("large"));
 
         fill(large, bytes, batch, "the member small has a capacity");
         await().until(() -> nodes.all().stream().allMatch(each -> keys(each).count() == written.size()));
         assertThat(keys(small).memory()).isLessThanOrEqualTo(SMALL);
 
         fill(ignoring, bytes, batch, "the member large has a capacity");
-        await().until(() -> keys(small).problem().contains("too small") && keys(large).count() == written.size());
+        await().until(() ->
+                keys(small).problem().contains("too small") && keys(large).count() == written.size());
         assertThat(keys(small).memory()).isLessThanOrEqualTo(2 * SMALL);
     }
 
@@ -114,6 +116,7 @@ class SmallHeapsTest {
     }
 
     private static void set(Rumor node, List<String> keys, int bytes) {
-        node.write(keys.stream().map(key -> KeyChange.set(key, new byte[bytes])).toList(), Wait.local()).join();
+        node.write(keys.stream().map(key -> KeyChange.set(key, new byte[bytes])).toList(), Wait.local())
+                .join();
     }
 }

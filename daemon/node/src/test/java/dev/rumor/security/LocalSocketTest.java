@@ -107,7 +107,8 @@ class LocalSocketTest extends SecuredNodes {
     void theSocketServesOnlyTheAddressInItsToken() throws IOException {
         start("data");
         Address other = new Address("127.0.0.2", node.address().port());
-        token = Token.read(write("data/local.token", token.withNode(other.host(), other.port()).encode()));
+        token = Token.read(write(
+                "data/local.token", token.withNode(other.host(), other.port()).encode()));
 
         assertThat(logOfChange(connect(node, local()))).contains("127.0.0.1:");
     }

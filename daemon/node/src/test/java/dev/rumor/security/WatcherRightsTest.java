@@ -134,8 +134,7 @@ class WatcherRightsTest extends SecuredNodes {
                 new KeyBatch(List.of(new KeyEvent.Reset()), false, Map.of(), new KeyBatch.Scope(List.of("a"), true));
 
         assertThat(ProtobufMapper.toProtobuf(batch).getReset()).isFalse();
-        assertThat(ClientSide.decode(ProtobufMapper.toProtobuf(batch)))
-                .isEqualTo(batch);
+        assertThat(ClientSide.decode(ProtobufMapper.toProtobuf(batch))).isEqualTo(batch);
     }
 
     @Test

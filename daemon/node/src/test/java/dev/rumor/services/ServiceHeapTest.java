@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +66,9 @@ class ServiceHeapTest {
     void registrationsCountWithTheirDecodedFormAndOnlyAnIgnoredMemberBecomesTooSmall() throws IOException {
         Rumor large = nodes.start("large");
         String seed = TestNodes.address(large);
-        Rumor small = nodes.start("small", Map.of("seeds", seed, "key-capacity", "16KiB")).ready().join();
+        Rumor small = nodes.start("small", Map.of("seeds", seed, "key-capacity", "16KiB"))
+                .ready()
+                .join();
         await().until(() -> large.health().keys().limitedBy().equals("small"));
 
         assertThatThrownBy(() -> registerMany(large)).hasMessageContaining("the member small has a capacity");
@@ -75,7 +76,9 @@ class ServiceHeapTest {
         // An explicit capacity limits only the entries.
         assertThat(small.health().keys().memory()).isGreaterThan(32 << 10);
 
-        registerMany(nodes.start("ignoring", Map.of("seeds", seed, "ignore-capacity-of", "small")).ready().join());
+        registerMany(nodes.start("ignoring", Map.of("seeds", seed, "ignore-capacity-of", "small"))
+                .ready()
+                .join());
         await().until(() -> small.health().keys().problem().contains("too small"));
     }
 
@@ -104,7 +107,9 @@ class ServiceHeapTest {
         mapHas("suspended", Optional.of(instance("suspended", 1)));
         onExecutor(health::allChecksRun);
 
-        assertThat(notice.get().isUnchecked()).as("checks without an item are critical").isTrue();
+        assertThat(notice.get().isUnchecked())
+                .as("checks without an item are critical")
+                .isTrue();
         assertThat(notice.get().items()).extracting(HealthNotice.Item::state).containsOnly(HealthNotice.State.PASSING);
         services.updateCheck(Rights.ALL, "running", CheckStatus.PASSING, "").join();
         assertRefused(
@@ -146,6 +151,7 @@ class ServiceHeapTest {
     private static void assertRefused(CompletableFuture<?> request, ErrorCode code, String text) {
         assertThatThrownBy(request::join)
                 .hasMessageContaining(text)
-                .satisfies(failure -> assertThat(NodeException.of(failure).code()).isEqualTo(code));
+                .satisfies(
+                        failure -> assertThat(NodeException.of(failure).code()).isEqualTo(code));
     }
 }

@@ -3,6 +3,7 @@ package dev.rumor.acceptance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,8 @@ class DocumentationIT {
         ExternalTool.required("curl");
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
-                .filter(page -> !page.name().equals(ReadmeIT.PAGE) && !page.name().equals(ProductionIT.PAGE))
+                .filter(page ->
+                        !page.name().equals(ReadmeIT.PAGE) && !page.name().equals(ProductionIT.PAGE))
                 .filter(page -> page.name().matches("docs/\\w+/(" + PAGES + ")\\.md") || PAGES.isEmpty())
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));

@@ -1,16 +1,11 @@
 package dev.rumor.acceptance;
 
-import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A new user types every command of the README, so this test also runs the `sh` blocks, except the build.

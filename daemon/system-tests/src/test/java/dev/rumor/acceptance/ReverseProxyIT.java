@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +100,9 @@ class ReverseProxyIT {
         set("flags/old", "1");
         Program browser = run(
                 "node",
-                Checkout.ROOT.resolve("daemon/system-tests/src/test/browser/proxy.mjs").toString(),
+                Checkout.ROOT
+                        .resolve("daemon/system-tests/src/test/browser/proxy.mjs")
+                        .toString(),
                 "http://" + documented + "/",
                 Files.createDirectories(Checkout.ROOT.resolve("daemon/target/page"))
                         .toString(),

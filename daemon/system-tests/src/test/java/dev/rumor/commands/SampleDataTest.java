@@ -88,7 +88,8 @@ class SampleDataTest extends SampleCluster {
         assertThat(damaged.errors()).contains("from Rumor 0.1, and its checksum does not match");
         assertThat(run(nodes.start("empty"), "read", "--after", cursor).errors())
                 .contains("from Rumor 0.1, and this node has no records of that release");
-        assertThat(run(nodes.start("other", Map.of("cluster", "other")), "read", "--after", cursor).errors())
+        assertThat(run(nodes.start("other", Map.of("cluster", "other")), "read", "--after", cursor)
+                        .errors())
                 .contains("from Rumor 0.1, and it belongs to another cluster than 'other'");
     }
 

@@ -2,12 +2,12 @@ package dev.rumor.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.acceptance.Browser;
 import dev.rumor.client.cli.common.Stdio;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,6 +3,7 @@ package dev.rumor.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.HelmChart;
 import dev.rumor.docs.DocumentationPage;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import dev.rumor.OneAtATime;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,8 +2,8 @@ package dev.rumor.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import dev.rumor.OneAtATime;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

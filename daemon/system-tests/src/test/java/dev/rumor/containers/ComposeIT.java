@@ -3,6 +3,7 @@ package dev.rumor.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Token;
 import dev.rumor.deploy.Checkout;
@@ -25,7 +26,6 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;

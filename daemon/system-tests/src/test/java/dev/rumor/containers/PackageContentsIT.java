@@ -2,6 +2,7 @@ package dev.rumor.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.deploy.Checkout;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -3,11 +3,11 @@ package dev.rumor.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.deploy.Checkout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

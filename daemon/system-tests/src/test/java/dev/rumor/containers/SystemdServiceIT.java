@@ -3,6 +3,7 @@ package dev.rumor.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
@@ -10,7 +11,6 @@ import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import dev.rumor.OneAtATime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -305,7 +305,8 @@ final class Operator {
         // A watcher keeps its files if a restored cluster has no key with its prefix.
         ensureExists(HIDDEN);
         String file = "backup" + ++counter;
-        return terminal.run(anyMachine(), "backup ./" + file).succeeded() && backups.add(new Backup(file, model.copy()));
+        return terminal.run(anyMachine(), "backup ./" + file).succeeded()
+                && backups.add(new Backup(file, model.copy()));
     }
 
     private boolean restorePrefix() {

@@ -2,20 +2,20 @@ package dev.rumor.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.TestCommands;
-import dev.rumor.deploy.Checkout;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import dev.rumor.acceptance.Program;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.deploy.Checkout;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.releases.Release;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -71,7 +71,8 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
         String[] resolved = arguments.stream()
                 .map(each -> each.replace("./", directory.toAbsolutePath() + "/"))
                 .toArray(String[]::new);
-        return CompletableFuture.supplyAsync(() -> execute(resolved), Thread.ofPlatform().daemon()::start)
+        return CompletableFuture.supplyAsync(
+                        () -> execute(resolved), Thread.ofPlatform().daemon()::start)
                 .orTimeout(TestTimeout.LIMIT.toSeconds(), TimeUnit.SECONDS)::join;
     }
 
@@ -80,7 +81,10 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         Stdio stdio = Stdio.of(InputStream.nullInputStream(), output, errors);
         int code = TestCommands.execute(stdio, arguments);
-        return new Result(code, output.toString(UTF_8).lines().toList(), errors.toString(UTF_8).lines().toList());
+        return new Result(
+                code,
+                output.toString(UTF_8).lines().toList(),
+                errors.toString(UTF_8).lines().toList());
     }
 
     private Supplier<Result> startProcess(List<String> arguments) {

@@ -54,7 +54,8 @@ final class ApiComparison {
             Release release, List<JApiClass> types, Function<JApiClass, Optional<CtClass>> side) throws Exception {
         Map<String, List<String>> records = new TreeMap<>();
         try (URLClassLoader loader = release.newClassLoader()) {
-            for (CtClass each : types.stream().map(side).flatMap(Optional::stream).toList()) {
+            for (CtClass each :
+                    types.stream().map(side).flatMap(Optional::stream).toList()) {
                 Class<?> type = loader.loadClass(each.getName());
                 if (type.isRecord() && isAccessible(type)) {
                     records.put(
@@ -78,7 +79,8 @@ final class ApiComparison {
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         options.setOldClassPath(older.jars().stream().map(Path::toString).toList());
         options.setNewClassPath(newer.jars().stream().map(Path::toString).toList());
-        ClassFilter isPublic = type -> PublicApi.PUBLIC_TYPE.matcher(type.getName()).matches();
+        ClassFilter isPublic =
+                type -> PublicApi.PUBLIC_TYPE.matcher(type.getName()).matches();
         BehaviorFilter isInternal = ApiComparison::isInternal;
         options.getFilters().getIncludes().add(isPublic);
         options.getFilters().getExcludes().add(isInternal);

@@ -55,7 +55,8 @@ public final class Cli {
 
     /// Creates only the named command, as [ClientProgram] does.
     private static int execute(Stdio stdio, String... arguments) {
-        Supplier<Object> named = arguments.length == 0 ? null : ClientCommands.of(stdio).get(arguments[0]);
+        Supplier<Object> named =
+                arguments.length == 0 ? null : ClientCommands.of(stdio).get(arguments[0]);
         return (named == null ? command(stdio) : command(stdio, List.of(named))).execute(arguments);
     }
 

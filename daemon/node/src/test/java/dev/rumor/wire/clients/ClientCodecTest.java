@@ -92,8 +92,7 @@ class ClientCodecTest {
                 .approveAfter(List.of(2))
                 .message("why");
         RolloutCall call = RolloutCall.of(RolloutVerb.DEPLOY, plan);
-        ClientRequest.Builder request =
-                ClientRequest.newBuilder().setId(ID).setDeployment(ClientSide.encode(call));
+        ClientRequest.Builder request = ClientRequest.newBuilder().setId(ID).setDeployment(ClientSide.encode(call));
         assertThat(decode(request)).isEqualTo(new Request.Call<>(ID, RolloutOperations.DEPLOY, call));
 
         request.getDeploymentBuilder().getDeploymentBuilder().addAllKept(Collections.nCopies(1 << 18, ""));

@@ -209,8 +209,7 @@ class ReplyTest {
         RolloutReport report = report(Duration.ofSeconds(9));
         ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(report)));
 
-        assertThat(ClientSide.report(reply.getRollout().getStatus(), List.of()))
-                .isEqualTo(report);
+        assertThat(ClientSide.report(reply.getRollout().getStatus(), List.of())).isEqualTo(report);
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
@@ -236,8 +235,7 @@ class ReplyTest {
     @Test
     void aDiagnosisSurvivesTheClientProtocol() {
         MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
-        assertThat(ClientSide.decode(DiagnosisMapper.toProtobuf(diagnosis)))
-                .isEqualTo(diagnosis);
+        assertThat(ClientSide.decode(DiagnosisMapper.toProtobuf(diagnosis))).isEqualTo(diagnosis);
     }
 
     private static BackupPart backupPart() {
@@ -300,8 +298,7 @@ class ReplyTest {
         ClientReply reply = encodeAndParse(
                 result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
 
-        assertThat(ClientSide.decode(reply.getRollout().getStatus(), List.of()))
-                .isEqualTo(rollout());
+        assertThat(ClientSide.decode(reply.getRollout().getStatus(), List.of())).isEqualTo(rollout());
     }
 
     private static CatalogBatch catalog() {

@@ -67,10 +67,9 @@ public final class RequestRoundTrip {
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->
-                request.setWrite(
-                        ClientSide.encode(write.changes(), write.attributes(), write.waitFor()).toBuilder()
-                                .setMessage(write.message())
-                                .setRestore(write.isRestore()));
+                request.setWrite(ClientSide.encode(write.changes(), write.attributes(), write.waitFor()).toBuilder()
+                        .setMessage(write.message())
+                        .setRestore(write.isRestore()));
             case Request.Get get -> request.setGet(get(get));
             case Request.Watch watch -> request.setWatch(watch(watch));
             case Request.Watcher watcher ->
@@ -105,8 +104,7 @@ public final class RequestRoundTrip {
                         .addAllStatements(submission.statements().stream()
                                 .map(AccessStatement::encoded)
                                 .toList());
-            case KeyOperations.HistoryRead read ->
-                request.setHistory(ClientSide.encode(read.query(), read.filter()));
+            case KeyOperations.HistoryRead read -> request.setHistory(ClientSide.encode(read.query(), read.filter()));
             case KeyOperations.SchemaChange<?>(SchemaRule rule, String message, Wait wait) ->
                 request.setSchema(ClientSide.schemaRequest(message, wait).setSet(ClientSide.encode(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->

@@ -56,7 +56,8 @@ class ManyDeletionsScenarioTest {
             assertThat(map.get("full/0")).isNotNull();
             assertThat(IntStream.range(0, DELETED)
                             .mapToObj(k -> "job/" + k)
-                            .filter(key -> map.find(key) == null && map.deletions().find(key) == null)
+                            .filter(key ->
+                                    map.find(key) == null && map.deletions().find(key) == null)
                             .count())
                     .as("forgotten by %s", cluster.host(host))
                     .isZero();
@@ -86,7 +87,9 @@ class ManyDeletionsScenarioTest {
 
     /// Returns false if the member has no room.
     private boolean write(int batch, IntFunction<Draft> draft) {
-        List<Draft> drafts = IntStream.range(batch * BATCH, (batch + 1) * BATCH).mapToObj(draft).toList();
+        List<Draft> drafts = IntStream.range(batch * BATCH, (batch + 1) * BATCH)
+                .mapToObj(draft)
+                .toList();
         boolean isAccepted = cluster.host(0).write(drafts) > 0;
         cluster.runMillis(20);
         assertThat(cluster.host(0).replica().phase().isTooSmall()).isFalse();

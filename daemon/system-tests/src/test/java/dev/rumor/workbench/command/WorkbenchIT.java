@@ -2,11 +2,11 @@ package dev.rumor.workbench.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.deploy.Checkout;
 import dev.rumor.workbench.RunResult;
 import dev.rumor.workbench.Scheduler;
 import dev.rumor.workbench.Workbench;
 import dev.rumor.workbench.WorkbenchSettings;
-import dev.rumor.deploy.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
