@@ -35,6 +35,7 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("/dev/rumor/proto/")) // generated
             .importPackages("dev.rumor");
 
     private static final List<String> PACKAGES = List.of(
@@ -426,7 +427,6 @@ class ArchitectureTest {
     void twoClassesDoNotHaveTheSameName() {
         List<String> repeated = CLASSES.stream()
                 .filter(each -> each.isTopLevelClass() && !each.getSimpleName().equals("package-info"))
-                .filter(each -> !(each.getPackageName() + ".").startsWith("dev.rumor.proto.")) // generated
                 .collect(Collectors.groupingBy(JavaClass::getSimpleName))
                 .values()
                 .stream()
