@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the protocol follows the [PurityRules].
@@ -29,22 +30,23 @@ class PurityTest {
 
     private static final List<ArchRule> RULES = PurityRules.of("dev\\.rumor\\.protocol(\\.[a-z]+)?", Set.of());
 
-    private static JavaClasses protocol() throws URISyntaxException {
+    private static JavaClasses protocol;
+
+    @BeforeAll
+    static void importProtocol() throws URISyntaxException {
         Path classes = Path.of(
                 Node.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        return new ClassFileImporter().importPath(classes.resolve("dev/rumor/protocol"));
+        protocol = new ClassFileImporter().importPath(classes.resolve("dev/rumor/protocol"));
     }
 
     @Test
-    void the_protocol_depends_only_on_its_events() throws URISyntaxException {
-        JavaClasses protocol = protocol();
+    void the_protocol_depends_only_on_its_events() {
         assertThat(protocol.contain(Node.class)).isTrue();
         RULES.forEach(rule -> rule.check(protocol));
     }
 
     @Test
-    void logs_entries_and_messages_do_not_depend_on_the_state_machine() throws URISyntaxException {
-        JavaClasses protocol = protocol();
+    void logs_entries_and_messages_do_not_depend_on_the_state_machine() {
         checkLayer(
                 protocol,
                 "version",

@@ -36,17 +36,18 @@ class QuestionScenarioTest implements SimulationObserver {
 
     @Test
     void aThousandMembersInFiveZonesAnswerConcurrentQuestionsWithinTwoSeconds() {
-        start(SimulationOptions.of(1_000, 1)
+        int hosts = Sample.orFull(200, 1_000);
+        start(SimulationOptions.of(hosts, 1)
                 .withZones(Zones.of(5, Delay.uniform(Duration.ofMillis(40), Duration.ofMillis(50)))));
 
-        List<Asked> all = List.of(ask(0), ask(500), ask(999), ask(999));
+        List<Asked> all = List.of(ask(0), ask(hosts / 2), ask(hosts - 1), ask(hosts - 1));
         for (int step = 0; step < 20 && all.stream().anyMatch(each -> each.time == null); step++) {
             simulation.run(Duration.ofMillis(100));
         }
 
         for (Asked each : all) {
-            System.out.println("a question to 1,000 members took " + each.time);
-            assertThat(each.members).hasSize(1_000);
+            System.out.println("a question to " + hosts + " members took " + each.time);
+            assertThat(each.members).hasSize(hosts);
             assertThat(each.time).isLessThan(Duration.ofSeconds(2));
         }
     }

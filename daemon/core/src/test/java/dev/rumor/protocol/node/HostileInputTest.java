@@ -298,8 +298,9 @@ class HostileInputTest extends BothVersions {
         Position end = new Position(5, 5);
         lists(110_000, k -> new Message.Stored(new Origin("o" + k, 1), end, end, 1, 1))
                 .forEach(list -> send(1, new Message.Vector(list, false, false, false)));
-        assertThat(count(OriginLog.class)).isLessThanOrEqualTo(65_536);
-        assertThat(count(Origin.class)).isLessThanOrEqualTo(100_100);
+        List<Object> all = Memory.find(host.node, Object.class);
+        assertThat(all.stream().filter(OriginLog.class::isInstance).count()).isLessThanOrEqualTo(65_536);
+        assertThat(all.stream().filter(Origin.class::isInstance).count()).isLessThanOrEqualTo(100_100);
         assertWorks();
     }
 

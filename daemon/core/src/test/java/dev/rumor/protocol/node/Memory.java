@@ -18,6 +18,9 @@ final class Memory {
     private final Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
 
+    /// Reflection copies the fields of a class for each request, and a node can have a million objects.
+    private final Map<Class<?>, List<Field>> references = new IdentityHashMap<>();
+
     private Memory() {}
 
     /// Returns all objects of this type that can be reached from `root`, each of them once.
@@ -56,18 +59,24 @@ final class Memory {
     }
 
     private void addFields(Object object) {
-        if (!object.getClass().getName().startsWith("dev.rumor.")) {
-            return;
-        }
-        for (Field field : object.getClass().getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
-                try {
-                    field.setAccessible(true);
-                    add(field.get(object));
-                } catch (IllegalAccessException exception) {
-                    throw new IllegalStateException(exception);
-                }
+        for (Field field : references.computeIfAbsent(object.getClass(), Memory::findReferences)) {
+            try {
+                add(field.get(object));
+            } catch (IllegalAccessException exception) {
+                throw new IllegalStateException(exception);
             }
         }
+    }
+
+    private static List<Field> findReferences(Class<?> type) {
+        if (!type.getName().startsWith("dev.rumor.")) {
+            return List.of();
+        }
+        List<Field> fields = Arrays.stream(type.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .filter(field -> !field.getType().isPrimitive())
+                .toList();
+        fields.forEach(field -> field.setAccessible(true));
+        return fields;
     }
 }

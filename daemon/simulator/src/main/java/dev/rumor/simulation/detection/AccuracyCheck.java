@@ -37,6 +37,9 @@ final class AccuracyCheck {
     }
 
     void turnedAbsent(ProcessView judge, Origin member, long now) {
+        if (processes.keySet().stream().noneMatch(host -> member.equals(host.origin()))) {
+            return; // no path leads to a dead member, and the search visits all connections
+        }
         long since = now - KEEP.toNanos();
         Map<ProcessView, ProcessView> paths = findPaths(judge, since);
         for (ProcessView other : paths.keySet()) {

@@ -8,6 +8,7 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.keys.Applications.Harm;
 import dev.rumor.simulation.keys.Applications.Reaction;
+import dev.rumor.simulation.script.Situation;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -37,6 +37,11 @@ public final class DeploymentRun {
     private static final String UNUSED = "d";
     private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of());
     private static final List<String> PLANS = List.of("1,all", "1,50%,all", "1,3,all");
+    private static final List<Situation> UNTESTED_KEYS = List.of(
+            Situation.DEADLINE_WITHOUT_A_READ,
+            Situation.UNTESTED_KEY_ALLOWED,
+            Situation.READ_AFTER_A_RESTART,
+            Situation.UNUSED_KEY);
 
     private final Simulation simulation;
     private final SplittableRandom random;
@@ -44,27 +49,53 @@ public final class DeploymentRun {
     private final Applications applications;
     private final Operator operator;
     private final Duration soak;
-    private final Consumer<String> count;
+    private final Situation wanted;
+    private final Consumer<Situation> count;
     private List<Draft> lastChanges = List.of();
     private int lastValue;
 
     /// @param simulation has at least six hosts, which are not running yet
-    /// @param count gets the name of each situation that the run has checked
-    public DeploymentRun(Simulation simulation, SplittableRandom random, Consumer<String> count) {
+    /// @param wanted the run makes the choices that lead to this situation; if it is null, all choices are random
+    /// @param count gets each situation that the run has checked
+    public DeploymentRun(Simulation simulation, SplittableRandom random, Situation wanted, Consumer<Situation> count) {
         this.simulation = simulation;
         this.random = random;
+        this.wanted = wanted;
         this.count = count;
         this.soak = Duration.ofMillis(500 + random.nextInt(1_000));
         TESTABLE.forEach(key -> programs.add(new Program(any(Program.FOLLOWING), List.of(key), Program.Trait.NONE)));
         programs.add(new Program(Use.READ, List.of(READ_AT_START), Program.Trait.NONE));
+        addWantedPrograms();
         while (programs.size() < simulation.hosts().size()) {
             programs.add(Program.random(random, TESTABLE));
         }
         Collections.shuffle(programs, random);
         simulation.useKeys();
         this.applications = new Applications(simulation, programs);
-        this.operator = new Operator(simulation, applications, any(simulation.hosts()));
+        this.operator = new Operator(simulation, applications, any(hosts(this::suitsOperator)));
         simulation.observe(operator);
+    }
+
+    private void addWantedPrograms() {
+        switch (wanted) {
+            case UNGATED_HOST -> programs.add(new Program(Use.WATCH, TESTABLE, Program.Trait.UNGATED));
+            case UNKNOWN_HOST -> programs.add(new Program(Use.WATCH, someKeys(), Program.Trait.UNKNOWN));
+            case MAINTENANCE_HOST -> programs.add(new Program(Use.WATCH, TESTABLE, Program.Trait.MAINTENANCE));
+            // A canary leaves only if another host can test its keys.
+            case CANARY_LEAVES -> programs.add(new Program(Use.WATCH, TESTABLE, Program.Trait.NONE));
+            case ONE_GROUP ->
+                programs.addAll(Collections.nCopies(simulation.hosts().size() - programs.size(), programs.getFirst()));
+            case null, default -> {}
+        }
+    }
+
+    /// The host of the operator neither leaves nor dies.
+    private boolean suitsOperator(Program program) {
+        return switch (wanted) {
+            case CANARY_LEAVES -> program.keys().contains(READ_AT_START);
+            case NON_USER_DIES -> program.isTester();
+            case null, default -> true;
+        };
     }
 
     public void run() {
@@ -76,6 +107,18 @@ public final class DeploymentRun {
                 () -> simulation.hosts().stream().allMatch(DeploymentRun::isReady));
         operator.host().write(changes(List.of("a", "b", READ_AT_START, UNUSED)));
         simulation.run(Duration.ofMillis(500));
+        try {
+            if (wanted == null) {
+                randomEpisodes();
+            } else {
+                wantedEpisode().run();
+            }
+        } catch (Violation violation) {
+            throw new Violation(violation.getMessage() + "; the hosts run " + programs);
+        }
+    }
+
+    private void randomEpisodes() {
         List<Runnable> episodes = List.of(
                 this::goodValue,
                 this::badValue,
@@ -83,16 +126,30 @@ public final class DeploymentRun {
                 this::stoppedService,
                 this::approval,
                 this::untestedKey);
-        try {
+        any(episodes).run();
+        if (random.nextInt(3) == 0) {
             any(episodes).run();
-            if (random.nextInt(3) == 0) {
-                any(episodes).run();
-            } else {
-                ordinaryEvents();
-            }
-        } catch (Violation violation) {
-            throw new Violation(violation.getMessage() + "; the hosts run " + programs);
+        } else {
+            ordinaryEvents();
         }
+    }
+
+    private Runnable wantedEpisode() {
+        return switch (wanted) {
+            case ONE_GROUP, SEVERAL_GROUPS, UNCHANGED_VALUE, UNDO, NO_CHANGE -> this::goodValue;
+            case FLAPPING_NON_USER, UNGATED_HOST, UNKNOWN_HOST, MAINTENANCE_HOST -> this::goodValue;
+            case BAD_VALUE, RETRY, RETRY_WHILE_DOWN, FIX -> this::badValue;
+            case FIX_OF_A_NAMED_SERVICE -> this::stoppedService;
+            case APPROVAL, DEADLINE_WITHOUT_APPROVAL -> this::approval;
+            case DEADLINE_WITHOUT_A_READ, UNTESTED_KEY_ALLOWED, READ_AFTER_A_RESTART, UNUSED_KEY -> this::untestedKey;
+            case ABSENT_HOST, CANARY_LEAVES, HOST_LEAVES, NON_USER_DIES -> this::ordinaryEvents;
+            case RESTART, RESTART_WITH_STAGED_VALUES, REPEATED_RESTARTS -> this::ordinaryEvents;
+        };
+    }
+
+    /// Returns the random choice, unless one of its two results is wanted.
+    private boolean choose(Situation ifTrue, Situation ifFalse, boolean randomChoice) {
+        return wanted == ifTrue || wanted != ifFalse && randomChoice;
     }
 
     private static boolean isReady(SimulatedHost host) {
@@ -106,22 +163,22 @@ public final class DeploymentRun {
     private void goodValue() {
         List<String> keys = someKeys();
         List<Draft> changes = new ArrayList<>(changes(keys));
-        Deployment deployment = strictOrNone();
+        Deployment deployment = wanted == Situation.UNCHANGED_VALUE ? null : strictOrNone();
         if (deployment == null) { // the node removes such keys from a deployment before it starts
             changes.add(Draft.put(READ_AT_START, operator.stable(READ_AT_START).value()));
-            count.accept("unchanged value");
+            count.accept(Situation.UNCHANGED_VALUE);
         }
         Exposures exposures = start(changes, List.of(), deployment, _ -> Harm.NONE);
         expectEnd(Phase.COMPLETED);
         exposures.checkOrder(groups(keys));
-        count.accept(groups(keys).size() > 1 ? "several groups" : "one group");
-        if (random.nextBoolean()) {
+        count.accept(groups(keys).size() > 1 ? Situation.SEVERAL_GROUPS : Situation.ONE_GROUP);
+        if (choose(Situation.UNDO, Situation.NO_CHANGE, random.nextBoolean())) {
             operator.undo();
-            count.accept("undo");
+            count.accept(Situation.UNDO);
         } else {
             start(changes, List.of(), null, _ -> Harm.NONE);
             expectEnd(Phase.COMPLETED);
-            count.accept("no change");
+            count.accept(Situation.NO_CHANGE);
         }
     }
 
@@ -129,7 +186,8 @@ public final class DeploymentRun {
         List<String> keys = someKeys();
         String bad = any(groups(keys));
         List<Draft> changes = changes(keys);
-        Harm harm = random.nextInt(4) == 0 ? Harm.FAILS : Harm.CRASHES;
+        boolean staysUp = choose(Situation.RETRY, Situation.RETRY_WHILE_DOWN, random.nextInt(4) == 0);
+        Harm harm = staysUp ? Harm.FAILS : Harm.CRASHES;
         Set<SimulatedHost> reached = new LinkedHashSet<>();
         int retries = 1 + random.nextInt(3);
         for (int attempt = 0; attempt <= retries; attempt++) {
@@ -145,10 +203,10 @@ public final class DeploymentRun {
                     "a bad value has reached %s after %d retries",
                     reached,
                     attempt);
-            count.accept(attempt == 0 ? "bad value" : harm == Harm.CRASHES ? "retry while down" : "retry");
+            count.accept(attempt == 0 ? Situation.BAD_VALUE : staysUp ? Situation.RETRY : Situation.RETRY_WHILE_DOWN);
         }
         fix(keys, List.of());
-        count.accept("fix");
+        count.accept(Situation.FIX);
     }
 
     /// No rollout has caused the failure, so the operator must name the service.
@@ -161,7 +219,7 @@ public final class DeploymentRun {
                 .toList();
         testers.forEach(applications::crash);
         fix(List.of(key), services);
-        count.accept("fix of a named service");
+        count.accept(Situation.FIX_OF_A_NAMED_SERVICE);
     }
 
     private void fix(List<String> keys, List<String> services) {
@@ -171,9 +229,9 @@ public final class DeploymentRun {
     }
 
     private void approval() {
-        if (random.nextInt(3) == 0) {
+        if (choose(Situation.DEADLINE_WITHOUT_APPROVAL, Situation.APPROVAL, random.nextInt(3) == 0)) {
             expire(changes(someKeys()), List.of(0));
-            count.accept("deadline without approval");
+            count.accept(Situation.DEADLINE_WITHOUT_APPROVAL);
             return;
         }
         start(changes(someKeys()), List.of(), new Deployment(false, Duration.ZERO, List.of(0)), _ -> Harm.NONE);
@@ -182,30 +240,30 @@ public final class DeploymentRun {
         simulation.run(soak);
         operator.approve();
         expectEnd(Phase.COMPLETED);
-        count.accept("approval");
+        count.accept(Situation.APPROVAL);
     }
 
     private void untestedKey() {
-        switch (random.nextInt(4)) {
-            case 0 -> {
+        switch (wanted == null ? any(UNTESTED_KEYS) : wanted) {
+            case DEADLINE_WITHOUT_A_READ -> {
                 expire(changes(List.of("a", READ_AT_START)), List.of());
-                count.accept("deadline without a read");
+                count.accept(Situation.DEADLINE_WITHOUT_A_READ);
             }
-            case 1 -> {
+            case UNTESTED_KEY_ALLOWED -> {
                 Deployment lenient = random.nextBoolean() ? null : new Deployment(true, Duration.ZERO, List.of());
                 start(changes(List.of("a", READ_AT_START)), List.of(), lenient, _ -> Harm.NONE);
                 expectEnd(Phase.COMPLETED);
-                count.accept("untested key allowed");
+                count.accept(Situation.UNTESTED_KEY_ALLOWED);
             }
-            case 2 -> {
+            case READ_AFTER_A_RESTART -> {
                 start(changes(List.of(READ_AT_START)), List.of(), STRICT, _ -> Harm.NONE);
                 completeWithRestarts();
-                count.accept("read after a restart");
+                count.accept(Situation.READ_AFTER_A_RESTART);
             }
             default -> {
                 start(changes(List.of("a", UNUSED)), List.of(), strictOrNone(), _ -> Harm.NONE);
                 expectEnd(Phase.COMPLETED);
-                count.accept("unused key");
+                count.accept(Situation.UNUSED_KEY);
             }
         }
     }
@@ -221,7 +279,7 @@ public final class DeploymentRun {
     /// This episode is the last one, because its hosts do not return.
     private void ordinaryEvents() {
         List<String> keys = someKeys();
-        OrdinaryEvents events = new OrdinaryEvents(simulation, applications, operator, keys, random);
+        OrdinaryEvents events = new OrdinaryEvents(simulation, applications, operator, keys, random, wanted);
         events.beforeStart().ifPresent(count);
         Exposures exposures = start(changes(keys), List.of(), strictOrNone(), _ -> Harm.NONE);
         events.during(exposures, soak).forEach(count);
@@ -255,9 +313,9 @@ public final class DeploymentRun {
     private void countBystanders(List<String> keys) {
         for (Program program : programs) {
             if (program.trait() != Program.Trait.NONE) {
-                count.accept(program.trait().name().toLowerCase(Locale.ROOT) + " host");
+                count.accept(Situation.valueOf(program.trait() + "_HOST"));
             } else if (!program.usesAny(keys) && program.hasCheck()) {
-                count.accept("flapping non-user");
+                count.accept(Situation.FLAPPING_NON_USER);
             }
         }
     }
@@ -297,7 +355,8 @@ public final class DeploymentRun {
     }
 
     private List<String> someKeys() {
-        return random.nextBoolean() ? TESTABLE : List.of(any(TESTABLE));
+        boolean usesAll = choose(Situation.SEVERAL_GROUPS, Situation.ONE_GROUP, random.nextBoolean());
+        return usesAll ? TESTABLE : List.of(any(TESTABLE));
     }
 
     private List<Draft> changes(List<String> keys) {

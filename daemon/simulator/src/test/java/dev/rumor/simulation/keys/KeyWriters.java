@@ -70,7 +70,7 @@ final class KeyWriters {
         String message = randomMessage(host);
         hasCompeted = false;
         player.perform(Verb.WRITE, host, changes.values(), randomQuorum(), message, condition);
-        if (hasCompeted) { // the seeds of the planted bugs depend on two random choices for each request
+        if (hasCompeted) { // two random choices for each request keep the traces comparable with release 0.5
             randomMessage(host);
             randomQuorum();
         }

@@ -8,22 +8,25 @@ final class DetectorBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "detector: a node does not try its other links to an unreachable member",
-                    121,
+                    1,
                     "protocol/liveness/Probes.java",
                     "watches.bridge(peer);",
-                    "probes.put(peer, probe);"),
+                    "probes.put(peer, probe);",
+                    Clusters.scenario("hub-of-ten")),
             new PlantedBug(
                     "detector: a node suspects a member when its own link fails",
-                    2,
+                    1,
                     "protocol/liveness/FailureDetector.java",
                     "failures.lost(watch);",
-                    "suspect(watch.member);"),
+                    "suspect(watch.member);",
+                    Clusters.scenario("broken-link")),
             new PlantedBug(
                     "detector: a node never suspects a member that it has never reached",
-                    6,
+                    1,
                     "protocol/liveness/FailureDetector.java",
                     "verdicts.suspect(member.origin(), Cause.NEVER_REACHED, nanos);",
-                    "graph.isReachable(member.origin());"),
+                    "graph.isReachable(member.origin());",
+                    Clusters.scenario("restart-beside-a-dead-host")),
             new PlantedBug(
                     "detector: a node repeats its report without a change",
                     1,
@@ -32,10 +35,11 @@ final class DetectorBugs {
                     "if (watch.isUp()) {"),
             new PlantedBug(
                     "detector: a member of a tree floods its watches with reports",
-                    1,
+                    2,
                     "protocol/liveness/ReportSender.java",
                     "scheduleOffer(changes, batchNanos);",
-                    "scheduleOffer(changes, 0); watches.peers().forEach(peer -> send(peer, Graph.reportsOf(news)));"),
+                    "scheduleOffer(changes, 0); watches.peers().forEach(peer -> send(peer, Graph.reportsOf(news)));",
+                    Clusters.scenario("power-loss-in-a-tree")),
             new PlantedBug(
                     "detector: a node sends too many heartbeats",
                     4,

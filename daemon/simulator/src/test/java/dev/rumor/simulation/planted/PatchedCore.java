@@ -1,18 +1,19 @@
 package dev.rumor.simulation.planted;
 
+import dev.rumor.simulation.swarm.Swarm;
+import dev.rumor.simulation.swarm.SwarmCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -22,47 +23,80 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/// The protocol core with a planted bug, and a simulator that uses it. A separate class loader loads both, so
+/// The protocol core with planted bugs, and a simulator that uses it. A separate class loader loads both, so
 /// that other tests still use the original core.
+///
+/// All bugs share these classes, because loading and compiling them costs much more than a seed. At most one bug is
+/// active, so only one thread may use an instance.
 final class PatchedCore {
 
     private static final String RELOADED_PACKAGES = "dev.rumor.";
 
+    private final List<PlantedBug> bugs;
+    private final Path daemon;
     private final Map<String, byte[]> patchedClasses;
-    private final Method findViolation;
-    private final PlantedBug bug;
+    private final ClassLoader loader = new PatchedClassLoader();
 
     /// @param daemon the directory `daemon` of the checkout
-    PatchedCore(PlantedBug bug, Path daemon) throws IOException {
-        String module = bug.file().startsWith("state/") ? "state" : "core";
-        Path file = daemon.resolve(module).resolve("src/main/java/dev/rumor").resolve(bug.file());
-        String source = Files.readString(file);
-        int index = source.indexOf(bug.original());
-        if (index < 0 || source.indexOf(bug.original(), index + 1) >= 0) {
-            throw new IllegalStateException("'" + bug.original() + "' must occur exactly once in " + file
-                    + "; update the planted bug '" + bug.description() + "'");
-        }
-        this.bug = bug;
-        this.patchedClasses = compile(file, source.replace(bug.original(), bug.replacement()));
+    PatchedCore(List<PlantedBug> bugs, Path daemon) throws IOException {
+        this.bugs = bugs;
+        this.daemon = daemon;
+        this.patchedClasses = compile();
+    }
+
+    /// Returns the message of the violation that this seed finds.
+    Optional<String> runWithBug(PlantedBug bug, long seed) {
+        return run(bugs.indexOf(bug), bug.clusters(), seed);
+    }
+
+    Optional<String> runWithoutBug(Clusters clusters, long seed) {
+        return run(BugSwitch.NONE, clusters, seed);
+    }
+
+    private Optional<String> run(int bug, Clusters clusters, long seed) {
         try {
-            this.findViolation = new PatchedClassLoader()
-                    .loadClass("dev.rumor.simulation.swarm.Swarm")
-                    .getMethod("findViolation", long.class, boolean.class, String.class);
+            activate(bug);
+            return Optional.ofNullable((String) reload(Swarm.class)
+                    .getMethod("findViolation", long.class, String.class, String.class)
+                    .invoke(null, seed, clusters.without(), clusters.script(daemon)));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /// Returns the message of the violation that this seed finds, or null.
-    String findViolation(long seed) {
+    /// Runs the command `swarm`, which ends the JVM.
+    void runCommand(PlantedBug bug, List<String> arguments) {
         try {
-            return (String) findViolation.invoke(null, seed, bug.needsRollouts(), bug.scenario());
-        } catch (IllegalAccessException | InvocationTargetException e) {
+            activate(bugs.indexOf(bug));
+            Object args = arguments.toArray(String[]::new);
+            reload(SwarmCommand.class).getMethod("main", String[].class).invoke(null, args);
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static Map<String, byte[]> compile(Path file, String source) throws IOException {
+    private void activate(int bug) throws ReflectiveOperationException {
+        reload(BugSwitch.class).getField("active").setInt(null, bug);
+    }
+
+    private Class<?> reload(Class<?> type) throws ClassNotFoundException {
+        return loader.loadClass(type.getName());
+    }
+
+    private List<JavaFileObject> patchedSources(JavaFileManager files) throws IOException {
+        Map<Path, PatchedSource> sources = new TreeMap<>();
+        for (PlantedBug bug : bugs) {
+            String module = bug.file().startsWith("state/") ? "state" : "core";
+            Path file = daemon.resolve(module, "src/main/java/dev/rumor", bug.file());
+            if (!sources.containsKey(file)) {
+                sources.put(file, new PatchedSource(file, files));
+            }
+            sources.get(file).plant(bug, bugs.indexOf(bug));
+        }
+        return sources.values().stream().map(PatchedSource::text).toList();
+    }
+
+    private Map<String, byte[]> compile() throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter errors = new StringWriter();
         Map<String, ByteArrayOutputStream> classes = new HashMap<>();
@@ -81,16 +115,10 @@ final class PatchedCore {
                         };
                     }
                 }) {
-            JavaFileObject text = new SimpleJavaFileObject(file.toUri(), JavaFileObject.Kind.SOURCE) {
-                @Override
-                public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                    return source;
-                }
-            };
-            boolean compiles = compiler.getTask(errors, memory, null, List.of("-nowarn"), null, List.of(text))
+            boolean compiles = compiler.getTask(errors, memory, null, List.of("-nowarn"), null, patchedSources(standard))
                     .call();
             if (!compiles) {
-                throw new IllegalStateException("the planted bug does not compile: " + errors);
+                throw new IllegalStateException("a planted bug does not compile: " + errors);
             }
         }
         Map<String, byte[]> bytes = new HashMap<>();

@@ -5,14 +5,13 @@ import java.util.stream.Stream;
 
 /// A bug that the tests add to the protocol or to the replicated map by changing one line.
 ///
-/// @param seed a seed that finds the bug
+/// @param seed the seed that the [BugSearch] tries first
 /// @param file path below `dev/rumor`
-/// @param original text that occurs exactly once in the file
-/// @param scenario the text of a scenario file, for a bug that few random clusters find; otherwise empty
-record PlantedBug(String description, long seed, String file, String original, String replacement, String scenario) {
+/// @param original text that occurs exactly once in the file, inside a method
+record PlantedBug(String description, long seed, String file, String original, String replacement, Clusters clusters) {
 
     PlantedBug(String description, long seed, String file, String original, String replacement) {
-        this(description, seed, file, original, replacement, "");
+        this(description, seed, file, original, replacement, Clusters.ANY);
     }
 
     static List<PlantedBug> all() {
@@ -21,18 +20,15 @@ record PlantedBug(String description, long seed, String file, String original, S
                 .toList();
     }
 
-    boolean needsRollouts() {
-        return RolloutBugs.ALL.contains(this);
-    }
-
     private static final List<PlantedBug> GENERAL = List.of(
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a node gives up missing records before it has asked all members",
-                    1188,
+                    1,
                     "protocol/transfer/Fetcher.java",
                     "return unasked == 0;",
-                    "return unasked <= 1;"),
+                    "return unasked <= 1;",
+                    Clusters.scenario("only-the-last-member-has-a-record")),
             new PlantedBug(
                     "a node delivers the same records to readers more than once",
                     1,
@@ -47,10 +43,11 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (index < 0"),
             new PlantedBug(
                     "receipts for a replaced directory go to the new directory of the same node",
-                    10,
+                    1,
                     "protocol/routing/Mesh.java",
                     "return link != null && link.isTo(origin) ? link : null;",
-                    "return link;"),
+                    "return link;",
+                    Clusters.scenario("writer-loses-its-disk")),
             new PlantedBug(
                     "a node reports damaged records as stored",
                     3,
@@ -59,10 +56,11 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return written;"),
             new PlantedBug(
                     "the records of the remaining continuation are never delivered after a branch was moved",
-                    10,
+                    1,
                     "protocol/origins/OriginLog.java",
                     "delivered = Math.min(delivered, after.number());",
-                    "delivered = Math.max(delivered, after.number());"),
+                    "delivered = Math.max(delivered, after.number());",
+                    Clusters.scenario("two-continuations")),
             new PlantedBug(
                     "an acknowledgement contains wrong record numbers if a run contains several requests",
                     2,
@@ -71,10 +69,11 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "next++;"),
             new PlantedBug(
                     "a client gets the confirmation when the records before its own are stored",
-                    45,
+                    1,
                     "protocol/writing/Publisher.java",
                     "next - 1, request.quorum()",
-                    "next - count - 1, request.quorum()"),
+                    "next - count - 1, request.quorum()",
+                    Clusters.scenario("consecutive-record-numbers")),
             new PlantedBug(
                     "half of the members count as a majority",
                     1,
@@ -83,41 +82,47 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "int majority = (members + 1) / 2;"),
             new PlantedBug(
                     "a member that has just become active counts as if it had stored all committed records",
-                    13,
+                    1,
                     "protocol/receipts/ReceiptTable.java",
                     "if (upTo >= log.commits().upTo()",
-                    "if (upTo >= 0"),
+                    "if (upTo >= 0",
+                    Clusters.scenario("members-join-during-writes")),
             new PlantedBug(
                     "a node trims records that only a majority has stored",
-                    11,
+                    1,
                     "protocol/writing/Retention.java",
                     "trim(normal, removable(this::committed),",
-                    "trim(normal, removable(log -> log.commits().majority()),"),
+                    "trim(normal, removable(log -> log.commits().majority()),",
+                    Clusters.scenario("full-log-with-a-stopped-member")),
             new PlantedBug(
                     "a node removes old records only once",
-                    82,
+                    1,
                     "protocol/writing/Retention.java",
                     "isTrimming = false;",
-                    "isTrimming = event.bytes() > 0;"),
+                    "isTrimming = event.bytes() > 0;",
+                    Clusters.scenario("log-fills-several-times")),
             new PlantedBug(
                     "a node reports damaged records as trimmed, so that others give them up",
-                    29,
+                    1,
                     "protocol/transfer/Sender.java",
                     "boolean isTrimmed = next.equals(cursor.log().begin());",
-                    "boolean isTrimmed = next.number() > 0;"),
+                    "boolean isTrimmed = next.number() > 0;",
+                    Clusters.scenario("only-the-last-member-has-a-record")),
             new PlantedBug(
                     "a node does not answer requests for records that follow the end of its log",
-                    10,
+                    1,
                     "protocol/transfer/Sender.java",
                     "missing.after().number() >= available(log).number()",
-                    "missing.after().number() > available(log).number()"),
+                    "missing.after().number() > available(log).number()",
+                    Clusters.scenario("only-the-last-member-has-a-record")),
             // The author of these bugs had read the checks.
             new PlantedBug(
                     "a node does not move the records of a diverged log",
-                    10,
+                    1,
                     "protocol/transfer/Branches.java",
                     "logs.move(branch);",
-                    "logs.get(branch.target());"),
+                    "logs.get(branch.target());",
+                    Clusters.scenario("two-continuations")),
             new PlantedBug(
                     "a new directory gets one of only four tags",
                     3,
@@ -132,28 +137,32 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "known.hello().process() == link.hello().process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
-                    39,
+                    1,
                     "protocol/origins/Logs.java",
                     "if (next.previous().equals(log.received())) {",
-                    "if (next.previous().number() >= 0) {"),
+                    "if (next.previous().number() >= 0) {",
+                    Clusters.scenario("large-records-on-a-slow-link")),
             new PlantedBug(
                     "no member collects the receipts for the records of an absent member",
-                    3,
+                    1,
                     "protocol/routing/Mesh.java",
                     "|| linkToOrigin(origin) == null && collectsForAbsent()",
-                    "|| false"),
+                    "|| false",
+                    Clusters.scenario("writer-loses-its-disk")),
             new PlantedBug(
                     "a node never reports records as stored that follow lost ones",
                     1,
                     "protocol/origins/OriginLog.java",
                     "written = gap.after().equals(written) ? gap.upTo() : written;",
-                    "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
+                    "written = gap.upTo().equals(written) ? gap.upTo() : written;",
+                    Clusters.scenario("values-in-a-trimmed-log")),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    125,
+                    1,
                     "protocol/origins/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
-                    "run.previous().number() >= gap.after().number()"),
+                    "run.previous().number() >= gap.after().number()",
+                    Clusters.scenario("two-damaged-runs")),
             new PlantedBug(
                     "a removed node continues to write under its old origin",
                     11,
@@ -162,10 +171,11 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    50,
+                    1,
                     "protocol/writing/Publisher.java",
                     "|| event.upTo().number() < first",
-                    "|| event.upTo().number() < 0"),
+                    "|| event.upTo().number() < 0",
+                    Clusters.scenario("writes-during-a-repair")),
             new PlantedBug(
                     "a client gets its confirmation as soon as one member has stored the records",
                     1,
@@ -174,22 +184,25 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "stored.storedBy(1)"),
             new PlantedBug(
                     "a member that stores records of a full log removes them before others have them",
-                    53,
+                    1,
                     "protocol/writing/Retention.java",
                     "trim(normal, removable(this::committed),",
-                    "trim(normal, removable(log -> logs.isFull() ? log.commits().majority() : committed(log)),"),
+                    "trim(normal, removable(log -> logs.isFull() ? log.commits().majority() : committed(log)),",
+                    Clusters.scenario("full-log-with-a-stopped-member")),
             new PlantedBug(
                     "a node considers all its records sent after it has sent a part of them",
-                    5,
+                    1,
                     "protocol/transfer/Sender.java",
                     "cursor.advanced(upTo);",
-                    "cursor.advanced(available(cursor.log()));"),
+                    "cursor.advanced(available(cursor.log()));",
+                    Clusters.scenario("long-catch-up")),
             new PlantedBug(
                     "a member of the tree chooses a parent that has joined later",
-                    13,
+                    1,
                     "protocol/routing/Uplinks.java",
                     "older = ranked.subList(0, rank);",
-                    "older = ranked.stream().filter(each -> !each.name().equals(settings.name())).toList();"),
+                    "older = ranked.stream().filter(each -> !each.name().equals(settings.name())).toList();",
+                    Clusters.scenario("power-loss-in-a-tree")),
             new PlantedBug(
                     "an old entry of a member replaces a newer one",
                     1,
@@ -200,85 +213,81 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deletion is forgotten together with its tombstone",
-                    50,
+                    1,
                     "state/map/StateMap.java",
                     "certain.add(tombstone);",
-                    ""),
+                    "",
+                    Clusters.scenario("deletion-in-a-trimmed-log")),
             new PlantedBug(
                     "the write that arrives last wins",
-                    184,
+                    1,
                     "state/map/Conflicts.java",
                     "boolean isWinner = written.compareOrder(known) > 0;",
-                    "boolean isWinner = true;"),
+                    "boolean isWinner = true;",
+                    Clusters.scenario("loser-arrives-last")),
             new PlantedBug(
                     "a node with a slow clock cannot replace newer values",
-                    12,
+                    1,
                     "state/apply/LocalWrites.java",
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall));",
-                    "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);"),
+                    "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);",
+                    Clusters.scenario("write-with-a-slow-clock")),
             new PlantedBug(
                     "a node deletes the keys that another member has not received yet",
-                    10,
+                    1,
                     "state/map/StateMap.java",
                     "&& other.mayHaveForgotten(own.version())) {",
-                    "&& true) {"),
+                    "&& true) {",
+                    Clusters.scenario("copy-from-an-older-map")),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
-                    82,
+                    1,
                     "state/sync/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
-                    "if (own.hash() == own.hash()) {"),
+                    "if (own.hash() == own.hash()) {",
+                    Clusters.scenario("values-in-a-trimmed-log")),
             new PlantedBug(
                     "a copy of a map omits the deletions",
-                    7,
+                    1,
                     "state/sync/MapSync.java",
                     "return deletions.request(0);",
                     "",
-                    """
-                    hosts 2
-                    keys
-                    max-keys 2
-                    retention 10000 50000 0s trim
-                    [faults]
-                    wait 10s
-                    write n1 k1=v1
-                    wait 1s
-                    kill n2
-                    write n1 -k1
-                    wait 10s
-                    broadcast n1 2 24000
-                    wait 5s
-                    """),
+                    Clusters.scenario("deletion-in-a-trimmed-log")),
             new PlantedBug(
                     "a lost update is not reported",
-                    8,
+                    1,
                     "state/entry/KeyEntry.java",
                     "return (isUndo || !writes().covers(other.version())) && !isExpired",
-                    "return writes().covers(other.version()) && !isExpired"),
+                    "return writes().covers(other.version()) && !isExpired",
+                    Clusters.scenario("writes-on-both-sides")),
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
-                    10,
+                    1,
                     "state/entry/KeyEntry.java",
                     "return (isUndo || !writes().covers(other.version())) && !isExpired",
                     "return writes().newest().stream().skip(1).findFirst()"
-                            + ".equals(other.writes().newest().stream().skip(1).findFirst()) && !isExpired"),
+                            + ".equals(other.writes().newest().stream().skip(1).findFirst()) && !isExpired",
+                    Clusters.scenario("three-concurrent-writers")),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
-                    82,
+                    1,
                     "state/sync/MapSync.java",
                     "differing.addAll(answer.differing());",
-                    "map.advance(progress);"),
+                    "map.advance(progress);",
+                    Clusters.scenario("values-in-a-trimmed-log")),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    147,
+                    1,
                     "protocol/members/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
-                    "return current.isBefore(ClusterVersion.V0_2)"),
+                    "return current.isBefore(ClusterVersion.V0_2)",
+                    Clusters.scenario("old-release-with-an-empty-disk")),
             new PlantedBug(
                     "a node does not announce on its open links that the cluster version has risen",
-                    147,
+                    1,
                     "protocol/links/Links.java",
                     "if (!link.handshake().hasStated(versions.current())) {",
-                    "if (!link.handshake().isHelloSent()) {"));
+                    "if (!link.handshake().isHelloSent()) {",
+                    Clusters.scenario("version-rises-on-open-links")));
 }

@@ -1,54 +1,64 @@
 package dev.rumor.simulation.planted;
 
-import dev.rumor.simulation.swarm.Swarm;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
-/// The command `daemon/simulator/src/test/swarm --planted`. It prints a seed that finds each bug: the recorded one,
-/// or else the first.
+/// The commands `swarm --planted`, which prints a seed that finds each bug, and `swarm --with-bug`.
 public final class PlantedBugsCommand {
 
-    private static final int MAX_SEEDS = 2_000;
+    private static final Path DAEMON = Path.of("daemon");
     private static final int MAX_MESSAGE_LENGTH = 90;
 
     private PlantedBugsCommand() {}
 
-    /// @param args optionally a text that the descriptions of the bugs must contain
     public static void main(String[] args) throws IOException {
-        String filter = args.length == 0 ? "" : args[0];
-        Path daemon = Path.of("daemon");
-        boolean foundAll = true;
-        System.out.println("| Bug | Found by seed | Message |\n|---|---|---|");
-        for (PlantedBug bug : PlantedBug.all()) {
-            if (bug.description().contains(filter)) {
-                foundAll &= search(bug, daemon);
-            }
+        boolean hasText = args.length > 1 && !args[1].startsWith("--");
+        String text = hasText ? args[1] : "";
+        List<String> options = List.of(args).subList(hasText ? 2 : 1, args.length);
+        List<PlantedBug> bugs = PlantedBug.all().stream()
+                .filter(bug -> bug.description().contains(text))
+                .toList();
+        require(!bugs.isEmpty(), "no planted bug has '" + text + "' in its description");
+        if (args[0].equals("--with-bug")) {
+            require(bugs.size() == 1, "--with-bug needs one bug, but '" + text + "' matches " + bugs.size());
+            new PatchedCore(bugs, DAEMON).runCommand(bugs.getFirst(), options);
+        } else {
+            require(String.join(" ", options).matches("(--first [0-9]{1,18})?"), "--planted takes only --first SEED");
+            OptionalLong first =
+                    options.stream().skip(1).mapToLong(Long::parseLong).findFirst();
+            System.exit(search(bugs, first) ? 0 : 1);
         }
-        System.exit(foundAll ? 0 : 1);
     }
 
-    private static boolean search(PlantedBug bug, Path daemon) throws IOException {
-        PatchedCore core = new PatchedCore(bug, daemon);
-        long seed = bug.seed();
-        String violation = findViolation(bug, core, seed);
-        for (long next = 1; violation == null && next <= MAX_SEEDS; next++) {
-            seed = next;
-            violation = findViolation(bug, core, seed);
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            System.err.println("swarm: " + problem + "; see swarm --help");
+            System.exit(2);
         }
-        String message = String.valueOf(violation);
-        System.out.printf(
-                "| %s | %s | %s |%n",
-                bug.description(),
-                violation == null ? "none" : seed,
-                message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) + " ..." : message);
-        return violation != null;
     }
 
-    /// A seed that also fails without the bug does not count.
-    private static String findViolation(PlantedBug bug, PatchedCore core, long seed) {
-        String violation = core.findViolation(seed);
-        return violation != null && Swarm.findViolation(seed, bug.needsRollouts(), bug.scenario()) == null
-                ? violation
-                : null;
+    private static boolean search(List<PlantedBug> bugs, OptionalLong firstSeed) throws IOException {
+        BugSearch search = new BugSearch(new PatchedCore(bugs, DAEMON));
+        int found = 0;
+        System.out.println("| Bug | Found by seed | Seeds tried | Message |\n|---|---|---|---|");
+        for (PlantedBug bug : bugs) {
+            Optional<BugSearch.Finding> finding = search.find(bug, firstSeed);
+            found += finding.isPresent() ? 1 : 0;
+            System.out.printf(
+                    "| %s | %s |%n",
+                    bug.description(),
+                    finding.map(PlantedBugsCommand::cells).orElse("none | " + BugSearch.MAX_SEEDS + " |"));
+        }
+        System.out.printf("%nfound %d of %d bugs%n", found, bugs.size());
+        return found == bugs.size();
+    }
+
+    private static String cells(BugSearch.Finding finding) {
+        String message = finding.violation();
+        return finding.seed() + " | " + finding.attempts() + " | "
+                + (message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) + " ..." : message);
     }
 }

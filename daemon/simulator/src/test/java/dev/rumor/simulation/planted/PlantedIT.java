@@ -2,37 +2,47 @@ package dev.rumor.simulation.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.simulation.swarm.Swarm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// To save time, this test runs only one seed for each bug. Run `daemon/simulator/src/test/swarm --planted` to
-/// find the seeds again.
+/// `-Dplanted.first=SEED` ignores the recorded seeds, and starts each search at this one.
 @Tag("slow")
 @Tag("planted")
 class PlantedIT {
 
-    private static final Path DAEMON = Path.of("..");
+    private static final OptionalLong FIRST_SEED = Stream.ofNullable(System.getProperty("planted.first"))
+            .mapToLong(Long::parseLong)
+            .findFirst();
+
+    private static BugSearch search;
+
+    @BeforeAll
+    static void plantBugs() throws IOException {
+        search = new BugSearch(new PatchedCore(bugs(), Path.of("..")));
+    }
 
     static List<PlantedBug> bugs() {
         return PlantedBug.all();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("bugs")
-    @Execution(ExecutionMode.CONCURRENT)
-    void theSwarmFindsAPlantedBug(PlantedBug bug) throws IOException {
-        assertThat(Swarm.findViolation(bug.seed(), bug.needsRollouts(), bug.scenario()))
-                .as("without the bug")
-                .isNull();
-        assertThat(new PatchedCore(bug, DAEMON).findViolation(bug.seed()))
-                .as(bug.description())
-                .isNotNull();
+    void theSwarmFindsAPlantedBug(PlantedBug bug) {
+        Optional<BugSearch.Finding> finding = search.find(bug, FIRST_SEED);
+
+        assertThat(finding)
+                .as("one of %d seeds finds '%s'", BugSearch.MAX_SEEDS, bug.description())
+                .isPresent();
+        finding.filter(each -> each.seed() != bug.seed())
+                .ifPresent(each -> System.out.printf(
+                        "new seed %d after %d attempts: %s%n", each.seed(), each.attempts(), bug.description()));
     }
 }

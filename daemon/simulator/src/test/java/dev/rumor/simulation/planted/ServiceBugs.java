@@ -8,16 +8,18 @@ final class ServiceBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "services: a member does not announce a result that it cannot store",
-                    257,
+                    1,
                     "protocol/health/HealthAnnouncer.java",
                     "if (isStored && from > now) {",
-                    "if (from > now) {"),
+                    "if (from > now) {",
+                    Clusters.scenario("sick-host")),
             new PlantedBug(
                     "services: a member returns with the results from before its absence",
-                    49,
+                    5,
                     "protocol/health/ReceivedNotices.java",
                     "returning.add(member);",
-                    "returning.remove(member);"));
+                    "returning.remove(member);",
+                    Clusters.scenario("sick-host")));
 
     private ServiceBugs() {}
 }

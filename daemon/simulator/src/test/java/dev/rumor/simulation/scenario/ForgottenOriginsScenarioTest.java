@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -16,9 +17,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Four hosts lose their disks in turn, and write under many more origins than the maps keep. The fifth host is away
 /// during that time, and returns with values that were deleted.
@@ -35,8 +38,12 @@ class ForgottenOriginsScenarioTest {
     private TestCluster cluster;
     private Random random;
 
+    static Stream<Arguments> clusters() {
+        return Stream.of(Arguments.of(1L, false), Arguments.of(2L, true)).skip(Sample.orFull(1, 0));
+    }
+
     @ParameterizedTest
-    @CsvSource({"1, false", "2, true"})
+    @MethodSource("clusters")
     void noValueIsLostAndNoKeyReturns(long seed, boolean hasSecurity) {
         start(seed, hasSecurity);
         Origin early = cluster.host(1).origin();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -22,7 +23,7 @@ class IdleCostScenarioIT {
     @Test
     void anIdleMemberSendsNoMoreInALargerCluster() {
         double small = bytesPerMemberAndSecond(100, 64);
-        double large = bytesPerMemberAndSecond(1_000, 16);
+        double large = bytesPerMemberAndSecond(Sample.orFull(250, 1_000), 16);
 
         assertThat(small).isLessThanOrEqualTo(2_000);
         assertThat(large).isLessThanOrEqualTo(small * TOLERANCE);

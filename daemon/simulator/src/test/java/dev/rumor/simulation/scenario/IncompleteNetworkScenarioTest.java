@@ -2,6 +2,7 @@ package dev.rumor.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.detection.Property;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
@@ -66,7 +67,7 @@ class IncompleteNetworkScenarioTest {
     @ParameterizedTest
     @CsvSource({"2, 3", "2, 5", "4, 6", "5, 6"})
     void linksThatBreakDuringASuspicionMakeNobodyAbsent(int firstSite, int gateway) {
-        for (int millis = 1_500; millis <= 2_200; millis += 100) {
+        for (int millis = 1_500; millis <= 2_200; millis += Sample.orFull(300, 100)) {
             WatchedCluster cluster = WatchedCluster.started(10);
             cluster.run(10);
             cluster.simulation.partition(Partition.sites(firstSite).withGateway(gateway), "two sites");

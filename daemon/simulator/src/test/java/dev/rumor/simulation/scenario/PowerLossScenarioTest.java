@@ -2,12 +2,14 @@ package dev.rumor.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How soon all members know that a host has lost power.
@@ -43,12 +45,16 @@ class PowerLossScenarioTest {
     /// The first rack contains the root and all inner members of the tree. The second one contains all neighbours of
     /// another host, which therefore loses all members at first.
     @ParameterizedTest
-    @ValueSource(ints = {0, 64, 75})
+    @MethodSource("racks")
     void aRackIsAbsentEverywhereWithinTwiceTheTimeOfOneHost(int first) {
         Duration oneHost = powerOffRack(first, 1);
         Duration rack = powerOffRack(first, 25);
 
         assertThat(rack).isLessThanOrEqualTo(oneHost.multipliedBy(2));
+    }
+
+    static List<Integer> racks() {
+        return Sample.orFull(List.of(0), List.of(0, 64, 75));
     }
 
     private static Duration powerOffRack(int first, int size) {

@@ -30,6 +30,9 @@ final class Syntax {
         STAGED_CHANGE("-[abc]|[abc]=\\w+", "a=w1 or -a"),
         ID("r\\d{1,4}", "r1"),
         STAGE("all|\\d{1,3}%?|tag:\\w+", "1, 50%, tag:n1 or all"),
+        SITUATION(
+                Values.format(List.of(Situation.values())).replace(',', '|'),
+                Values.format(List.of(Situation.values())).replace(",", ", ")),
         REACTION("n\\d{1,2}:(none|fails|fails-later|cuts-off|crashes):" + DURATION, "n1:fails:20ms");
 
         private final String pattern;

@@ -53,8 +53,8 @@ public enum Verb {
     START_INTERVAL("TIME", SETUP),
     /// A second cluster follows, in which the seed decides the faults of one host.
     SERVICES("", SETUP),
-    /// A second cluster follows, in which the seed decides the deployments.
-    DEPLOYMENTS("", SETUP),
+    /// A second cluster follows, in which the seed decides the deployments. They reach the given [Situation].
+    DEPLOYMENTS("[situation=SITUATION]", SETUP),
     WAIT("TIME", FAULTS, REPAIRED, OUTAGES),
     /// The number of records, and the size of each.
     BROADCAST("HOST N N [all] [majority] [members=N]", FAULTS, OUTAGES),

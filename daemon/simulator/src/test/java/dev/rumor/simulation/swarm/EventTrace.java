@@ -11,6 +11,7 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StagedValues;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,7 +33,13 @@ final class EventTrace implements SimulationObserver {
 
     private void write(Object subject, String text) {
         boolean isClone = subject instanceof SimulatedHost host && simulation.host(host.number()) != host;
-        lines.accept(String.format("%12.6f %s %s", simulation.now() / 1e9, subject + (isClone ? "-clone" : ""), text));
+        lines.accept(seconds() + " " + subject + (isClone ? "-clone " : " ") + text);
+    }
+
+    /// Like the format `%12.6f`, but faster, and the same in every locale.
+    private String seconds() {
+        String digits = BigDecimal.valueOf((simulation.now() + 500) / 1_000, 6).toPlainString();
+        return " ".repeat(Math.max(0, 12 - digits.length())) + digits;
     }
 
     @Override

@@ -15,6 +15,8 @@ import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.script.Player;
 import dev.rumor.simulation.script.Script;
 import dev.rumor.simulation.script.Section;
+import dev.rumor.simulation.script.Situation;
+import dev.rumor.simulation.script.Values;
 import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.services.SickHostRun;
 import dev.rumor.simulation.time.Delay;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Runs a [Scenario] or a [Script]: the actions of each [Section], and the repairs and checks between them.
@@ -221,7 +224,8 @@ final class ScenarioRun {
     void runDeployments() {
         SplittableRandom choices = new SplittableRandom(Long.rotateLeft(scenario.seed(), 24));
         Simulation second = secondCluster(Math.clamp(simulation.hosts().size(), MIN_DEPLOYMENT_HOSTS, 8));
-        new DeploymentRun(second, choices, name -> situations.merge(name, 1L, Long::sum)).run();
+        Consumer<Situation> count = situation -> situations.merge(Values.format(situation), 1L, Long::sum);
+        new DeploymentRun(second, choices, setup.situation(), count).run();
     }
 
     private Simulation secondCluster(int size) {

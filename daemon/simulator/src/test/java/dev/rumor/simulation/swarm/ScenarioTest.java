@@ -5,8 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioTest {
+
+    /// [TraceComparisonTest] and [ReplayTest] run the seeds in between, and [SwarmIT] runs hundreds more.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 6, 8, 9, 10, 11, 12})
+    void theFirstSeedsPassAllChecks(long seed) {
+        assertThat(Reproduction.failure(new ScenarioRun(Scenario.of(seed, Set.of()))))
+                .isEmpty();
+    }
 
     @Test
     void everyClusterCanHaveSecurityCopiesTrimmingAndKeys() {

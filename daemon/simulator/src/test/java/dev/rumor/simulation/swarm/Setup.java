@@ -8,6 +8,7 @@ import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.script.Action;
 import dev.rumor.simulation.script.Script;
 import dev.rumor.simulation.script.Section;
+import dev.rumor.simulation.script.Situation;
 import dev.rumor.simulation.script.Values;
 import dev.rumor.simulation.script.Verb;
 import dev.rumor.simulation.time.Delay;
@@ -55,6 +56,14 @@ record Setup(Script script) {
                 .filter(each -> each.host(0) < options.hosts())
                 .forEach(each -> simulation.host(each.host(0)).setZone(each.word(1)));
         return simulation;
+    }
+
+    /// Null if the seed alone decides the deployments.
+    Situation situation() {
+        return options(Verb.DEPLOYMENTS)
+                .option("situation")
+                .map(name -> Values.constant(Situation.values(), name))
+                .orElse(null);
     }
 
     private Action options(Verb verb) {

@@ -117,18 +117,19 @@ public final class Swarm {
 
     /// Returns the message of the violation that this seed finds, or null.
     ///
+    /// @param without the features that a random cluster does not use, separated by commas
     /// @param scenario the text of a scenario file, or empty for the random cluster of the seed
-    public static String findViolation(long seed, boolean hasRollouts, String scenario) {
+    public static String findViolation(long seed, String without, String scenario) {
         if (!scenario.isEmpty()) {
             return Reproduction.failure(Script.parse(scenario).withSeed(seed))
                     .map(Swarm::describe)
                     .orElse(null);
         }
-        Failure failure = runSeed(seed, hasRollouts ? Set.of(Feature.UNSTAGED) : Set.of());
+        Failure failure = runSeed(seed, without.isEmpty() ? Set.of() : Feature.parse(without));
         if (failure != null && failure.cause instanceof OutOfMemoryError full) {
-            throw full; // another simulation can have filled the heap
+            throw full; // a full heap is not the result of a check
         }
-        return failure == null ? null : String.valueOf(failure.cause.getMessage());
+        return failure == null ? null : describe(failure.cause);
     }
 
     List<Failure> failures() {

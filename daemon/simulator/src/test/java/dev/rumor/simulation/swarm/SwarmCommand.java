@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The command `daemon/simulator/src/test/swarm`.
-final class SwarmCommand {
+public final class SwarmCommand {
 
     private static final String HELP = """
         Simulate small clusters, each with its own random mix of faults.
@@ -29,7 +29,9 @@ final class SwarmCommand {
                swarm --trace SEED [--without FEATURES]
                swarm --shrink SEED|FILE [--for TIME] [--traces DIR] [--without FEATURES]
                swarm --replay FILE [--seed SEED]
-               swarm --planted [TEXT]
+               swarm --compare CHECKOUT [--seeds N] [--first SEED] [--without FEATURES]
+               swarm --planted [TEXT] [--first SEED]
+               swarm --with-bug TEXT [OPTIONS]
 
           --for TIME     Run for this time, for example 90s, 10m or 8h. Default: 1m.
           --seeds N      Run this number of seeds, however long it takes.
@@ -46,8 +48,14 @@ final class SwarmCommand {
           --copies       Combine security, copied disks, trimming and keys. The same as --without originals.
           --planted      Add one bug at a time to the protocol, and print a seed that finds it.
                          With TEXT, use only the bugs whose description contains this text.
+                         With --first, ignore the recorded seeds.
+          --with-bug     Add the planted bug whose description contains TEXT, for example to shrink its seed.
+          --compare DIR  Run 50 seeds, or --seeds, also with the build in another checkout. Print the first
+                         difference between the traces. A refactoring must cause none.
           --traces DIR   Directory for the traces of failed seeds. Default: daemon/simulator/target/swarm.
         """.formatted(Feature.join(EnumSet.allOf(Feature.class)));
+
+    private static final int COMPARED_SEEDS = 50;
 
     private Duration time = Duration.ofMinutes(1);
     private long seeds = Long.MAX_VALUE;
@@ -56,6 +64,7 @@ final class SwarmCommand {
     private long tracedSeed = -1;
     private String shrunk;
     private Path replayed;
+    private Path compared;
     private int jobs = Runtime.getRuntime().availableProcessors();
     private long reports = 5;
     private final Set<Feature> without = EnumSet.noneOf(Feature.class);
@@ -72,7 +81,7 @@ final class SwarmCommand {
         try {
             command.parse(List.of(args));
             System.exit(command.run());
-        } catch (IllegalArgumentException | UncheckedIOException e) {
+        } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
             System.err.println("swarm: " + e.getMessage() + "; see swarm --help");
             System.exit(2);
         }
@@ -100,6 +109,7 @@ final class SwarmCommand {
                 case "--trace" -> tracedSeed = number(name, value);
                 case "--shrink" -> shrunk = value;
                 case "--replay" -> replayed = Path.of(value);
+                case "--compare" -> compared = Path.of(value);
                 case "--jobs" -> jobs = (int) Math.min(256, Math.max(1, number(name, value)));
                 case "--reports" -> reports = number(name, value);
                 case "--without" -> without.addAll(Feature.parse(value));
@@ -123,7 +133,10 @@ final class SwarmCommand {
         return Duration.parse("PT" + value);
     }
 
-    private int run() throws InterruptedException {
+    private int run() throws IOException, InterruptedException {
+        if (compared != null) {
+            return compare();
+        }
         if (shrunk != null) {
             return shrink();
         }
@@ -149,6 +162,14 @@ final class SwarmCommand {
         System.out.println(
                 failure.map(cause -> "failed: " + Swarm.describe(cause)).orElse("succeeded"));
         return failure.isPresent() ? 1 : 0;
+    }
+
+    private int compare() throws IOException, InterruptedException {
+        long first = firstSeed >= 0 ? firstSeed : 1;
+        long count = seeds == Long.MAX_VALUE ? COMPARED_SEEDS : seeds;
+        Optional<String> difference = new TraceComparison(first, first + count, without).withBuildIn(compared);
+        System.out.println(difference.orElse(count + " seeds have the same traces in both builds"));
+        return difference.isPresent() ? 1 : 0;
     }
 
     private int shrink() {

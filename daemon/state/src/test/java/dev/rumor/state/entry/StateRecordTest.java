@@ -3,6 +3,7 @@ package dev.rumor.state.entry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import dev.rumor.protocol.log.Origin;
 import java.util.Arrays;
@@ -88,8 +89,8 @@ class StateRecordTest {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
             try {
-                StateRecord record = StateRecord.decode(bytes);
-                assertThat(StateRecord.decode(record.encode()).encode()).isEqualTo(record.encode());
+                byte[] encoded = StateRecord.decode(bytes).encode();
+                assertArrayEquals(encoded, StateRecord.decode(encoded).encode()); // AssertJ would box each byte
                 decoded++;
             } catch (InvalidStateException e) {
                 assertThat(e).hasMessageNotContaining("null");

@@ -203,11 +203,13 @@ final class SimulatedCluster {
     }
 
     private boolean isComplete(Origin log) {
-        return members.stream()
-                        .mapToInt(member -> member.received(log))
-                        .distinct()
-                        .count()
-                == 1;
+        int count = members.getFirst().received(log);
+        for (Node member : members) {
+            if (member.received(log) != count) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void join() {
