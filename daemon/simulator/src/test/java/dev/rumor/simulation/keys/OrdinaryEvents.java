@@ -27,6 +27,9 @@ record OrdinaryEvents(
     private static final Duration EXIT = Duration.ofSeconds(10);
     private static final int RESTARTS = 20;
 
+    /// The peers of a stopped host dial it most often at about this time.
+    private static final Duration FIRST_REDIAL = Duration.ofMillis(60);
+
     Optional<Situation> beforeStart() {
         return any(simulation.hosts(), this::isDispensable)
                 .filter(_ -> wanted == null ? random.nextInt(6) == 0 : wanted == Situation.ABSENT_HOST)
@@ -96,6 +99,9 @@ record OrdinaryEvents(
     private Situation restart(SimulatedHost host) {
         boolean isStaged = !host.replica().rollouts().staged().isEmpty();
         host.stop();
+        if (wanted == Situation.REPEATED_RESTARTS) {
+            simulation.run(FIRST_REDIAL);
+        }
         operator.await("let " + host + " stop", EXIT, () -> !host.isUp());
         host.start();
         operator.await(

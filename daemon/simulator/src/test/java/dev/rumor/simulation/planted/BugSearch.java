@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /// seed only saves time.
 final class BugSearch {
 
-    /// A bug that one seed in twenty finds is missed once in five million searches. Rarer bugs need a scenario.
+    /// A bug that one seed in thirty finds is missed once in 25,000 searches. Rarer bugs need a scenario.
     static final int MAX_SEEDS = 300;
 
     /// @param attempts the number of seeds that have run

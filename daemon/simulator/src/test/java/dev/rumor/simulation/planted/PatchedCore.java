@@ -115,7 +115,8 @@ final class PatchedCore {
                         };
                     }
                 }) {
-            boolean compiles = compiler.getTask(errors, memory, null, List.of("-nowarn"), null, patchedSources(standard))
+            List<JavaFileObject> sources = patchedSources(standard);
+            boolean compiles = compiler.getTask(errors, memory, null, List.of("-nowarn"), null, sources)
                     .call();
             if (!compiles) {
                 throw new IllegalStateException("a planted bug does not compile: " + errors);

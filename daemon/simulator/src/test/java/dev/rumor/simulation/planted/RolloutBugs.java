@@ -33,7 +33,7 @@ final class RolloutBugs {
                     "state/rollout/RolloutTally.java",
                     "> rollout.tolerated()",
                     "> rollout.tolerated() + 1",
-                    Clusters.scenario("../rollouts/paused")),
+                    Clusters.scenario("silent-member-in-the-last-stage")),
             new PlantedBug(
                     "rollouts: a gate without a result counts as passing",
                     3,
@@ -204,7 +204,7 @@ final class RolloutBugs {
                     Clusters.scenario("unchanged-value")),
             new PlantedBug(
                     "rollouts: a link that is replaced after a restart counts as lost contact",
-                    1,
+                    20,
                     "state/rollout/RolloutSoak.java",
                     "nanos >= linksSettleNanos &&",
                     "",

@@ -11,6 +11,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -155,7 +156,8 @@ class DirectoryScenarioTest {
     @Test
     void restartsLeaveNoTrace() {
         TestCluster cluster = TestCluster.started(SimulationOptions.of(5, 1));
-        for (int restart = 0; restart < 5_000; restart++) {
+        int restarts = Sample.orFull(250, 5_000);
+        for (int restart = 0; restart < restarts; restart++) {
             SimulatedHost host = cluster.host(restart % 5);
             host.broadcast(1, 100, Quorum.ONE);
             cluster.simulation.run(Duration.ofMillis(200));
@@ -163,7 +165,7 @@ class DirectoryScenarioTest {
             host.start();
         }
         cluster.awaitConvergence();
-        cluster.assertAllHave(5_000);
+        cluster.assertAllHave(restarts);
         assertThat(cluster.simulation.hosts()).allSatisfy(host -> {
             assertThat(host.status().logs()).hasSize(5);
             assertThat(host.disk().entries()).hasSize(5);

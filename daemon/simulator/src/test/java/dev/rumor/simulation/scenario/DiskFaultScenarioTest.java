@@ -7,6 +7,7 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
@@ -108,7 +109,7 @@ class DiskFaultScenarioTest {
         if (shape.equals("detour")) {
             cluster.disconnect(0, writer.number());
         }
-        for (SimulatedHost sick : cluster.simulation.hosts().subList(0, hosts - 1)) {
+        for (SimulatedHost sick : cluster.simulation.hosts().subList(0, Sample.orFull(2, hosts - 1))) {
             cluster.run(60);
             sick.fillDisk();
             cluster.run(5);

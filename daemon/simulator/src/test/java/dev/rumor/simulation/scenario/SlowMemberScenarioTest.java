@@ -2,18 +2,20 @@ package dev.rumor.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Members that are slow for a moment do not turn absent, and those that remain slow harm no others. In the larger
 /// cluster, the first host is the root of the tree.
 @ParameterizedClass
-@ValueSource(ints = {5, 100})
+@MethodSource("sizes")
 @Tag("slow")
 class SlowMemberScenarioTest {
 
@@ -23,6 +25,10 @@ class SlowMemberScenarioTest {
     SlowMemberScenarioTest(int hosts) {
         this.hosts = hosts;
         this.cluster = WatchedCluster.started(hosts);
+    }
+
+    static List<Integer> sizes() {
+        return Sample.orFull(List.of(5), List.of(5, 100));
     }
 
     /// The pauses begin at different times between two heartbeats.

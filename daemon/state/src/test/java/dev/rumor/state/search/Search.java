@@ -12,10 +12,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Visits every order of a few writes, deliveries, comparisons and removals of tombstones on two nodes, with one
@@ -66,11 +69,11 @@ final class Search {
             return new State(a, b, null, true, records, path);
         }
 
-        UUID identity() {
+        UUID identity(Function<SearchNode, String> identities) {
             List<String> encoded =
                     records.stream().map(each -> Arrays.toString(each.encode())).toList();
-            String text =
-                    a.identity() + b.identity() + (saved == null ? "" : saved.identity()) + isAfterFault + encoded;
+            String nodes = identities.apply(a) + identities.apply(b) + (saved == null ? "" : identities.apply(saved));
+            String text = nodes + isAfterFault + encoded;
             return UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
         }
     }
@@ -80,6 +83,9 @@ final class Search {
     private final boolean keepsDeletions;
     private final Set<UUID> visited = new HashSet<>();
     private final Deque<State> open = new ArrayDeque<>();
+
+    /// The successors of a state share all nodes but one with it.
+    private final Map<SearchNode, String> identities = new IdentityHashMap<>();
 
     /// @param keepsDeletions false for the rules of the releases before 0.5
     Search(Fault fault, int writes, boolean keepsDeletions) {
@@ -103,6 +109,7 @@ final class Search {
                 ""));
         while (!open.isEmpty()) {
             State state = open.remove();
+            identities.clear();
             Optional<Wrong> wrong = converge(state);
             if (wrong.isPresent()) {
                 return wrong.get() + ": " + state.path;
@@ -117,7 +124,7 @@ final class Search {
     }
 
     private void add(State state) {
-        if (visited.add(state.identity())) {
+        if (visited.add(state.identity(node -> identities.computeIfAbsent(node, SearchNode::identity)))) {
             open.add(state);
         }
     }
