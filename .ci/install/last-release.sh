@@ -1,2 +1,2 @@
 # shellcheck shell=bash
-JAVA_HOME=$(find_jdk) compatibility/build-releases last
+build_releases last

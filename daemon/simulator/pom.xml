@@ -70,7 +70,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- Each planted bug loads all classes again, so it keeps the quick compiler. -->
+                <!-- The planted bugs load their own copy of the classes and run briefly, so they keep the quick compiler. -->
                 <id>planted</id>
                 <goals>
                   <goal>integration-test</goal>

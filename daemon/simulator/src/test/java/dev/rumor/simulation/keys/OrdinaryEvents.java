@@ -43,7 +43,10 @@ record OrdinaryEvents(
     List<Situation> during(Exposures exposures, Duration soak) {
         List<Situation> events = new ArrayList<>();
         if (wanted != null) {
-            operator.await("reach a canary", Operator.REACTION, () -> !exposures.hosts().isEmpty());
+            operator.await(
+                    "reach a canary",
+                    Operator.REACTION,
+                    () -> !exposures.hosts().isEmpty());
             inject(wanted, exposures).ifPresent(events::add);
         }
         for (int k = events.size(); k < 3; k++) {
@@ -79,7 +82,9 @@ record OrdinaryEvents(
                 yield Optional.of(event);
             }
             case RESTART ->
-                any(simulation.hosts(), host -> event != wanted || !exposures.hosts().contains(host))
+                any(
+                                simulation.hosts(),
+                                host -> event != wanted || !exposures.hosts().contains(host))
                         .map(this::restart);
             case NON_USER_DIES ->
                 any(simulation.hosts(), this::isBystander).map(host -> {

@@ -56,9 +56,8 @@ final class PatchedSource {
         int index = source.indexOf(bug.original());
         boolean isUnique = index == source.lastIndexOf(bug.original());
         Body body = bodies.stream()
-                .filter(each -> isUnique
-                        && each.start < index
-                        && index + bug.original().length() < each.end)
+                .filter(each ->
+                        isUnique && each.start < index && index + bug.original().length() < each.end)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("'" + bug.original() + "' must occur exactly once in "
                         + file + ", inside a method; update the planted bug '" + bug.description() + "'"));

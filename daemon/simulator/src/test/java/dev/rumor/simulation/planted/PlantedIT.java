@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `-Dplanted.first=SEED` ignores the recorded seeds, and starts each search at this one.
-@Tag("simulations")
+@Tag("planted")
 class PlantedIT {
 
     private static final OptionalLong FIRST_SEED = Stream.ofNullable(System.getProperty("planted.first"))
