@@ -147,6 +147,16 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aLoneNodeThatIsHeldAtTheLastReleaseGetsTheMessage() throws IOException {
+        node = nodes.start("held", Map.of("max-cluster-version", "0.5")).ready().join();
+        run(0, "set a/old 1");
+        run(0, "backup FILE");
+        run(0, "set a/old 2");
+        run(0, "restore FILE --prefix a/ --yes");
+        assertThat(run(0, "history a/old --limit 1")).contains("restored from the backup of held at");
+    }
+
+    @Test
     void pruningMostKeysNeedsForceAndAnOldClusterGetsNoMessage() throws IOException {
         node = nodes.start("held", Map.of("max-cluster-version", "0.2")).ready().join();
         run(0, "set a/old 1");

@@ -6,7 +6,6 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
-import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -112,7 +111,7 @@ final class PrefixRestore {
             return ExitCode.FAILED;
         }
         new KeyBatches(client::restore, limits, stdio, options.prune() ? "restored or pruned" : "restored")
-                .write(plan.changes(), message(backup, client.versions()), Wait.local());
+                .write(plan.changes(), message(backup, client), Wait.local());
         report(plan);
         return ExitCode.DONE;
     }
@@ -136,10 +135,11 @@ final class PrefixRestore {
         return "skipping " + InputKey.count(skipped) + " with --while-up or an expired --ttl";
     }
 
-    /// A cluster that is held at the version 0.2 refuses messages.
-    private String message(BackupSummary backup, Versions versions) {
-        boolean takesMessages = !versions.cluster().equals("0.2")
-                || versions.heldBackBy().isEmpty() && !versions.daemon().startsWith("0.2");
+    /// A cluster that is held at the version 0.2 refuses messages. Members of release 0.2 report the version 0.1.0.
+    private String message(BackupSummary backup, RumorClient client) {
+        boolean takesMessages = !client.versions().cluster().equals("0.2")
+                || client.members().stream()
+                        .noneMatch(each -> each.version().matches("0\\.[12]\\..*|.*\\(held at 0\\.2\\)"));
         return options.message().isEmpty() && takesMessages
                 ? "restored from the backup of " + BackupText.source(backup)
                 : options.message();
