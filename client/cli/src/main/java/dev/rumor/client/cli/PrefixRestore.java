@@ -6,6 +6,8 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -110,8 +112,8 @@ final class PrefixRestore {
             stdio.printError("nothing was restored");
             return ExitCode.FAILED;
         }
-        new KeyBatches(client::restore, limits, stdio, options.prune() ? "restored or pruned" : "restored")
-                .write(plan.changes(), message(backup, client), Wait.local());
+        new KeyBatches(writeMethod(client), limits, stdio, options.prune() ? "restored or pruned" : "restored")
+                .write(plan.changes(), message(backup), Wait.local());
         report(plan);
         return ExitCode.DONE;
     }
@@ -135,12 +137,23 @@ final class PrefixRestore {
         return "skipping " + InputKey.count(skipped) + " with --while-up or an expired --ttl";
     }
 
-    /// A cluster that is held at the version 0.2 refuses messages. Members of release 0.2 report the version 0.1.0.
-    private String message(BackupSummary backup, RumorClient client) {
-        boolean takesMessages = !client.versions().cluster().equals("0.2")
-                || client.members().stream()
-                        .noneMatch(each -> each.version().matches("0\\.[12]\\..*|.*\\(held at 0\\.2\\)"));
-        return options.message().isEmpty() && takesMessages
+    /// A cluster that is held at the version 0.2 refuses messages, and only the node knows whether it is. The default
+    /// message must not prevent the restore.
+    private InputKey.WriteMethod writeMethod(RumorClient client) {
+        return (changes, attributes, message, wait) -> {
+            try {
+                return client.restore(changes, attributes, message, wait);
+            } catch (RumorException e) {
+                if (e.code() != ErrorCode.NEEDS_UPGRADE || !options.message().isEmpty()) {
+                    throw e;
+                }
+                return client.restore(changes, attributes, "", wait);
+            }
+        };
+    }
+
+    private String message(BackupSummary backup) {
+        return options.message().isEmpty()
                 ? "restored from the backup of " + BackupText.source(backup)
                 : options.message();
     }
