@@ -478,8 +478,7 @@
               <!-- The compiler runs for a few seconds. The optimizing compiler would use most of its CPU time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-XX:CompileThresholdScaling=4</arg>
-              <arg>-J-Xms512m</arg>
+              <arg>-J-Xms256m</arg>
               <arg>-J-XX:MetaspaceSize=128m</arg>
             </compilerArgs>
             <proc>none</proc>
@@ -851,6 +850,8 @@
                 <include>**/*IT.java</include>
                 <include>**/*Test.java</include>
               </includes>
+              <!-- `.ci/slow-tests` sets maven.test.skip to skip only the compiler. -->
+              <skip>false</skip>
               <reportsDirectory>${project.build.directory}/slow-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/slow-reports/summary-${test.run}.xml</summaryFile>
               <tempDir>failsafe-${test.run}</tempDir>

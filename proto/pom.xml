@@ -42,8 +42,7 @@
               <compilerArgs combine.self="override">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-XX:CompileThresholdScaling=4</arg>
-                <arg>-J-Xms512m</arg>
+                <arg>-J-Xms256m</arg>
                 <arg>-J-XX:MetaspaceSize=128m</arg>
               </compilerArgs>
               <showWarnings>false</showWarnings>

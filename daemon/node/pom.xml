@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>dev.rumor.node</module.name>
-    <test.forks>4</test.forks>
+    <test.forks>3</test.forks>
     <test.order>reversealphabetical</test.order>
   </properties>
 
@@ -90,11 +90,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rumor</groupId>
-      <artifactId>rumor-simulator</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

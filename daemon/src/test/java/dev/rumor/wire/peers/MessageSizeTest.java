@@ -8,6 +8,7 @@ import dev.rumor.wire.SampleMessages;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 
+/// This class is in the module `daemon`, so that the build of the node does not wait for the tests of the simulator.
 class MessageSizeTest {
 
     @Test

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /// Performs the same random operations on a store and on the simulated one, which the simulator tests together
 /// with the protocol. Both must have the same content.
+///
+/// This class is in the module `daemon`, so that the build of the node does not wait for the tests of the simulator.
 class StoreModelTest {
     private static final int STEPS = 3_000;
     private static final int RECORD_BYTES = 300;
