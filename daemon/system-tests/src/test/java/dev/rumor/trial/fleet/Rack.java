@@ -57,6 +57,8 @@ final class Rack extends Host {
         List<String> command = new ArrayList<>(List.of(Commands.JAVA, "-Xms192m", "-Xmx1200m"));
         command.addAll(SMALL_JVM);
         command.add("-XX:ActiveProcessorCount=" + EVENT_LOOPS);
+        // By default, Logback writes to standard output, which carries the replies.
+        command.add("-Dlogback.configurationFile=" + Rack.class.getResource("/logback-test.xml"));
         command.addAll(classOptions());
         command.add(RackProcess.class.getName());
         process = launch(command, Redirect.PIPE);
