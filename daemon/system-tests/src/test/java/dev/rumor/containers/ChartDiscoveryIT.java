@@ -108,7 +108,7 @@ class ChartDiscoveryIT {
         List<HasMetadata> objects = HelmChart.render(values + "\ndiscovery: {enabled: true}");
         String daemon = startPod(objects);
         String url = scheme + "://" + SERVICE + ":8500";
-        ExampleApplication web = startApplication(url, startCoreDns(objects, daemon));
+        ExampleApplication web = startApplication(url, daemon, startCoreDns(objects, daemon));
         eventually(() -> assertThat(web.fetch("web.service.consul", "8080/")).containsExactly(web.greeting()));
         eventually(() -> assertThat(web.python(OVER_TCP)).isEqualTo(address(web.container())));
         // This instance has the address that its member advertises.
@@ -162,9 +162,13 @@ class ChartDiscoveryIT {
         return start("--volume=" + file + ":/Corefile:ro", COREDNS, "-conf", "/Corefile");
     }
 
-    private ExampleApplication startApplication(String url, String nameServer) {
+    /// Like a pod, the application asks CoreDNS directly. The resolver of Docker may forward no query from an internal
+    /// network.
+    private ExampleApplication startApplication(String url, String daemon, String nameServer) throws IOException {
+        Path resolver = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + address(nameServer) + "\n");
         return new ExampleApplication(start(
-                "--dns=" + address(nameServer),
+                "--volume=" + resolver + ":/etc/resolv.conf:ro",
+                "--add-host=" + SERVICE + ":" + address(daemon),
                 "--env=CONSUL_HTTP_ADDR=" + url,
                 "--env=CONSUL_HTTP_TOKEN_FILE=" + (url.startsWith("https") ? "/credentials/token" : ""),
                 "--env=CONSUL_HTTP_SSL_VERIFY=false",
