@@ -24,6 +24,11 @@ final class Writer implements AutoCloseable {
     /// Each daemon verifies the signatures of ten writers. With shorter pauses, this takes the CPU from the restarts.
     private static final long PAUSE_MILLIS = 1_000;
 
+    /// On a busy machine, a fixed rate would use all CPU time. So a slow round causes a longer pause.
+    private static final int PAUSE_PER_ROUND_TIME = 20;
+
+    private static final long MAX_PAUSE_NANOS = MILLISECONDS.toNanos(10_000);
+
     private final String name;
     private final Supplier<JavaClient> connect;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -40,22 +45,33 @@ final class Writer implements AutoCloseable {
     private JavaClient client;
     private int restartsAtConnect;
     private int round;
+    private long endOfPause = System.nanoTime();
 
     /// @param name the prefix of its keys and payloads
     Writer(String name, Supplier<JavaClient> connect) {
         this.name = name;
         this.connect = connect;
-        thread.scheduleWithFixedDelay(this::tryRound, 0, PAUSE_MILLIS, MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::tryRoundAfterPause, 0, PAUSE_MILLIS, MILLISECONDS);
     }
 
-    /// From now on, requests may fail.
+    /// From now on, requests may fail. Some of them reach the daemon while it stops.
     void daemonStops() {
         restarts.incrementAndGet();
+        requestRounds(2);
     }
 
     /// From now on, each request must succeed.
     void daemonIsReady() {
         restarts.incrementAndGet();
+    }
+
+    private void tryRoundAfterPause() {
+        long start = System.nanoTime();
+        if (start - endOfPause >= 0) {
+            tryRound();
+            long end = System.nanoTime();
+            endOfPause = end + Math.min(PAUSE_PER_ROUND_TIME * (end - start), MAX_PAUSE_NANOS);
+        }
     }
 
     private void tryRound() {
