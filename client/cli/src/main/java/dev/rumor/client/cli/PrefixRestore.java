@@ -1,13 +1,12 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.BackupSummary;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
-import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
