@@ -24,6 +24,7 @@
     <dependency>
       <groupId>dev.rumor</groupId>
       <artifactId>rumor-daemon</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rumor</groupId>
