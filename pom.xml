@@ -831,6 +831,8 @@
       <properties>
         <test.tags>any() &amp; !jazzer</test.tags>
         <test.order>reversealphabetical</test.order>
+        <!-- One thread gets a small share of the CPU beside the daemons of other tests. -->
+        <test.timeout>30 m</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -855,6 +857,8 @@
               <reportsDirectory>${project.build.directory}/slow-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/slow-reports/summary-${test.run}.xml</summaryFile>
               <tempDir>failsafe-${test.run}</tempDir>
+              <!-- This limit applies to all classes of a JVM together, and they can need more than an hour. -->
+              <forkedProcessTimeoutInSeconds>10800</forkedProcessTimeoutInSeconds>
             </configuration>
           </plugin>
         </plugins>

@@ -50,8 +50,6 @@
     <profile>
       <id>slow</id>
       <properties>
-        <!-- One thread gets a small share of the CPU beside the daemons of other tests. -->
-        <test.timeout>30 m</test.timeout>
         <!-- The optimizing compiler saves time if all long simulations share its code. -->
         <test.forks>1</test.forks>
         <simulation.options>-Xms1g -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</simulation.options>

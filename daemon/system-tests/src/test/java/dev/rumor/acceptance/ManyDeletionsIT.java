@@ -24,14 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A million deleted keys leave secured daemons with small heaps working, also beside a full map.
@@ -126,7 +124,6 @@ class ManyDeletionsIT {
     }
 
     @Test
-    @Timeout(value = 25, unit = TimeUnit.MINUTES) // needs minutes of CPU time, beside three other tests
     void theDaemonRestartsAndANewMemberGetsTheDeletions() {
         List<Integer> ports = DaemonProcess.freePorts(2);
         DaemonProcess first = start("first", ports.getFirst(), List.of());

@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Daemons with heaps of 128 MiB, 256 MiB and 1 GiB form one cluster. No allowed request exhausts a heap.
@@ -122,7 +120,6 @@ class SmallHeapsIT {
 
     /// Each daemon applies up to a million changes, so this test omits the large one, whose heap they cannot fill.
     @Test
-    @Timeout(value = 25, unit = TimeUnit.MINUTES) // needs minutes of CPU time, beside three other tests
     void smallKeysExhaustNoHeap() throws IOException {
         List<Integer> ports = DaemonProcess.freePorts(3);
         smallHttpPort = ports.get(2);

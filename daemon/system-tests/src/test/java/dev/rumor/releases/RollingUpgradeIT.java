@@ -3,12 +3,14 @@ package dev.rumor.releases;
 import static dev.rumor.releases.Release.CURRENT;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The upgrade from the last release. With `-Dtest.sample=true`, the cluster has three hosts instead of five.
+@OneAtATime
 @Tag("promises")
 class RollingUpgradeIT extends RollingUpgrade {
 

@@ -4,6 +4,7 @@ import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.acceptance.Program;
 import java.io.IOException;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Release 0.4 has no grants, and forgets a deletion with its tombstone.
+@OneAtATime
 @Tag("upgrades")
 class UpgradeFrom04IT extends RollingUpgrade {
 

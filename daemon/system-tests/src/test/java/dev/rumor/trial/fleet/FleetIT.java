@@ -2,6 +2,7 @@ package dev.rumor.trial.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.OneAtATime;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import java.io.PrintWriter;
@@ -13,6 +14,7 @@ import picocli.CommandLine;
 
 /// A short form of `daemon/system-tests/trial fleet`, with the rows whose answers need no fast machine. The logs of the
 /// hosts are in `target/fleet-logs`.
+@OneAtATime
 @Tag("trials")
 class FleetIT {
 
