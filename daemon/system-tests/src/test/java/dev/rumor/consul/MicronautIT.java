@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.KeyValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,10 @@ class MicronautIT {
         cluster.node(2).close();
         cluster.agent(1).put("kv/" + GREETING, "welcome back");
         cluster.start(2);
+        // Separates a daemon that lacks the value from a watch that has missed it.
+        await("the value at the restarted daemon")
+                .untilAsserted(() -> assertThat(cluster.rumor(2).get(GREETING).flatMap(KeyValue::text))
+                        .contains("welcome back"));
         application.awaitPage(kiosk, "/greeting", "welcome back");
     }
 
@@ -75,6 +80,8 @@ class MicronautIT {
                 "micronaut.heartbeat.initial-delay=1s",
                 "micronaut.heartbeat.interval=1s",
                 "org.slf4j.simpleLogger.log.io.micronaut.discovery.consul=debug",
+                "org.slf4j.simpleLogger.log.io.micronaut.http.client=debug",
+                "org.slf4j.simpleLogger.showDateTime=true",
                 "consul.client.default-zone=" + agent,
                 "consul.client.discovery.passing=true",
                 // By default, the watch ends for ever if the agent is away for a few seconds.
