@@ -253,6 +253,7 @@ class ServiceHeapIT {
         daemons.add(
                 new DaemonProcess(directory, name, ports.get(daemons.size()), ports.subList(0, daemons.size()), options)
                         .withHeap(heapMib)
+                        .withOptimizingCompiler() // these daemons compute for long enough to repay it
                         .start());
         daemons.getLast().awaitReady();
         return daemons.getLast();
