@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MicronautIT {
 
     private static final String GREETING = "config/kiosk/greeting";
+    private static final String WATCH_AFTER_CHANGE =
+            "(?s)Changes detected for kvPath=config/kiosk.*Sending HTTP GET to \\S*/kv/config/kiosk\\S*index=";
 
     private final ExampleApplication application = ExampleApplication.required("micronaut", "dev.rumor.kiosk.Kiosk");
 
@@ -60,6 +62,9 @@ class MicronautIT {
         cluster.agent(1).put("kv/" + GREETING, "hi");
         application.awaitPage(kiosk, "/greeting", "hi");
 
+        // If a connection closes after Micronaut has taken it from its pool, and before it has sent the request, the
+        // request gets no error until its timeout. So the daemon stops only when the next watch has been sent.
+        kiosk.eventually(() -> assertThat(kiosk.log()).containsPattern(WATCH_AFTER_CHANGE));
         cluster.node(2).close();
         cluster.agent(1).put("kv/" + GREETING, "welcome back");
         cluster.start(2);
