@@ -31,6 +31,7 @@
     <module>client</module>
     <module>client/cli</module>
     <module>client/jobs</module>
+    <module>client/testcontainers</module>
     <module>daemon/node</module>
     <module>daemon</module>
   </modules>
@@ -160,6 +161,11 @@
       <dependency>
         <groupId>dev.rumor</groupId>
         <artifactId>rumor-jobs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-testcontainers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
