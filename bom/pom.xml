@@ -55,6 +55,11 @@
         <artifactId>rumor-proto</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
+        <artifactId>rumor-testcontainers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
