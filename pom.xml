@@ -45,6 +45,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- Generated code needs a runtime that is as new as its generator, and gRPC uses protobuf 3.25. -->
+    <protoc.version>3.25.9</protoc.version>
     <micrometer.version>1.18.1</micrometer.version>
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
@@ -86,6 +88,9 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <license-plugin.version>2.7.0</license-plugin.version>
+
+    <!-- The oldest versions that applications can use with the client and the embedded node. -->
+    <protobuf-oldest.version>3.25.0</protobuf-oldest.version>
 
     <!-- A regular expression for the modules of netty-all that the packages omit. -->
     <netty.unused>netty-.*(quic|haproxy|http3|marshalling|memcache|mqtt|protobuf|redis|smtp|socks|stomp|xml|proxy|ocsp|resolver-dns|rxtx|sctp|udt|io_uring).*</netty.unused>
@@ -592,7 +597,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protocVersion>${protoc.version}</protocVersion>
           </configuration>
           <executions>
             <execution>

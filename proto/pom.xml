@@ -20,6 +20,8 @@
 
   <dependencies>
     <dependency>
+      <!-- The current version, although an older one suffices. Maven can give this version to all libraries of an
+           application, and their generated code fails with a runtime that is older than their own. -->
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
@@ -33,6 +35,29 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>oldest-runtime</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${protobuf-oldest.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/oldest</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
@@ -40,6 +65,9 @@
             <configuration>
               <!-- This module contains only generated code, which causes warnings and has no nullness annotations. -->
               <compilerArgs combine.self="override">
+                <!-- Replaces the class path. With protobuf 4, javac would link to superclasses that 3.25 does not have. -->
+                <arg>-classpath</arg>
+                <arg>${project.build.directory}/oldest/protobuf-java-${protobuf-oldest.version}.jar</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms256m</arg>
