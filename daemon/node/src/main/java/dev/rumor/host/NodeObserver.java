@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
@@ -32,6 +33,11 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     ///
     /// @param catalog empty while the node is not ready; any thread can call it
     default void catalogOpened(Supplier<Optional<Catalog>> catalog) {}
+
+    /// Precedes [#started].
+    ///
+    /// @param writes the number of keys that were set or deleted through this node; any thread can call it
+    default void keysOpened(LongSupplier writes) {}
 
     /// Like [#catalogOpened].
     default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}

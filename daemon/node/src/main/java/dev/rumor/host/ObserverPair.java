@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +29,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
         first.catalogOpened(catalog);
         second.catalogOpened(catalog);
+    }
+
+    @Override
+    public void keysOpened(LongSupplier writes) {
+        first.keysOpened(writes);
+        second.keysOpened(writes);
     }
 
     @Override

@@ -30,7 +30,7 @@ final class DiskMetrics {
         backlogs = meters.counter(
                 "log.backlogs",
                 "Times reading from sockets paused because the disk fell behind (queue=\"backlog\" was full).");
-        meters.gauge("disk.full", "", "1 while the disk is full and broadcasts are refused.", () -> full ? 1 : 0);
+        meters.gauge("disk.full", "", "1 while the disk is full and writes are refused.", () -> full ? 1 : 0);
         readErrors = meters.counter("log.read.errors", "Reads from the log that failed and were repeated.");
         damaged = meters.counter("log.damaged", "Damaged ranges of records that were found on disk.");
     }

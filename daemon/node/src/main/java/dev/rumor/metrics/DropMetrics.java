@@ -10,7 +10,8 @@ final class DropMetrics {
 
     private static final String NAME = "drops";
     private static final String DESCRIPTION =
-            "Records, broadcasts, requests and connections that were dropped or refused, by reason.";
+            "Records, writes, requests and connections that were dropped or refused, by reason. broadcast_refused"
+                    + " includes changes of keys, and slow_peer counts pauses in sending.";
 
     private final MeterFactory meters;
     private final Map<Reason, EventCounter> refusedPeers = new EnumMap<>(Reason.class);

@@ -17,7 +17,11 @@ final class KeyMetrics {
 
     KeyMetrics(MeterFactory meters) {
         this.meters = meters;
-        add("keys", "", "Keys on this node, without deleted ones.", Keys::count);
+        add(
+                "keys",
+                "",
+                "Keys on this node, including internal entries such as checks, without deleted ones.",
+                Keys::count);
         add("keys.limit", "", "Maximum number of keys (--max-keys).", Keys::maxCount);
         add("keys.size", "bytes", "Size of all keys and values, including recently deleted keys.", Keys::bytes);
         add("keys.size.limit", "bytes", "Maximum size of all keys and values (--max-keys-bytes).", Keys::maxBytes);

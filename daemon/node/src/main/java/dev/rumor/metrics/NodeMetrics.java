@@ -57,6 +57,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final Set<Long> membershipRequests = new HashSet<>();
 
     private volatile StatusPoller poller;
+    private volatile LongSupplier keyWrites = () -> 0;
 
     public NodeMetrics() {
         this(System::nanoTime, System::currentTimeMillis);
@@ -68,6 +69,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
         this.clock = clock;
         records = new RecordMetrics(meters, drops.records, wallMillis);
         status = new StatusMetrics(meters, clock);
+        meters.counter(
+                "key.writes",
+                "",
+                "Keys that were set or deleted through this node, without internal entries.",
+                () -> keyWrites.getAsLong());
     }
 
     /// Adds all meters to a registry. Each node needs a separate registry. Call this method before the node
@@ -101,6 +107,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     @Override
     public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
         services.setCatalog(catalog);
+    }
+
+    @Override
+    public void keysOpened(LongSupplier writes) {
+        keyWrites = writes;
     }
 
     @Override
@@ -161,6 +172,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                         .mapToInt(log -> log.damaged().size())
                         .sum());
             }
+            case Event.BroadcastRequested request -> records.writeRequested(request);
             case Event.SendBufferFull _ -> drops.slowPeers.increment();
             case Event.Received received -> messageHandled(received.message(), effects);
             case Event.Damaged _ -> disk.damaged(1);
@@ -175,7 +187,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.Connected _, Event.Authenticated _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.ErasureRequested _ -> {}
-            case Event.Receiving _, Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
+            case Event.Receiving _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
             case Event.DetailChanged _, Event.DiskChanged _, Event.HealthChanged _, Event.ChangesPending _ -> {}
             case Event.IdentityLoaded _ -> {}
         }
@@ -196,9 +208,10 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Effect.Append append -> records.appended(append.run());
             case Effect.Skip skip -> records.skipped(skip);
             case Effect.Forget forget -> records.forgotten(forget.origin());
-            case Effect.Acknowledge acknowledge -> records.acknowledged(acknowledge.count());
+            case Effect.Acknowledge acknowledge -> records.acknowledged(acknowledge);
             case Effect.Complete complete -> membershipRequests.remove(complete.request());
             case Effect.Reject reject -> {
+                records.rejected(reject.request());
                 if (!membershipRequests.remove(reject.request())) {
                     drops.broadcasts.increment();
                 }

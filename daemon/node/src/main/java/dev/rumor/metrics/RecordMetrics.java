@@ -5,16 +5,20 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.records.RecordCodec;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Counts broadcast, received and sent records, and measures how long records of other nodes take to arrive.
+/// Counts written, received and sent records, and measures how long records of other nodes take to arrive. A record is
+/// a broadcast, a change of keys, or an internal entry such as the result of a check.
 final class RecordMetrics {
 
     private static final double[] BUCKETS_MILLIS = {
@@ -22,7 +26,8 @@ final class RecordMetrics {
     };
 
     private final LongSupplier wallMillis;
-    private final EventCounter broadcast;
+    private final EventCounter written;
+    private final EventCounter broadcasts;
     private final EventCounter received;
     private final EventCounter requested;
     private final EventCounter duplicates;
@@ -40,12 +45,20 @@ final class RecordMetrics {
     /// The last record that the node has requested, by origin.
     private final Map<Origin, Long> requestedNumbers = new HashMap<>();
 
+    /// The unanswered requests whose records are not broadcasts.
+    private final Set<Long> keyRequests = new HashSet<>();
+
     /// @param wallMillis milliseconds since 1970
     RecordMetrics(MeterFactory meters, EventCounter discarded, LongSupplier wallMillis) {
         this.discarded = discarded;
         this.wallMillis = wallMillis;
-        broadcast = meters.counter("records.broadcast", "Records broadcast on this node and acknowledged.");
-        received = meters.counter("records.received", "New records received from other nodes.");
+        written = meters.counter(
+                "records.broadcast",
+                "Records of all kinds that this node has written: broadcasts, changes of keys, and internal records.");
+        broadcasts = meters.counter(
+                "broadcasts",
+                "Broadcasts that this node has acknowledged, without changes of keys and internal records.");
+        received = meters.counter("records.received", "New records of all kinds received from other nodes.");
         requested = meters.counter(
                 "records.requested", "Received records that this node had to request because no peer had sent them.");
         duplicates = meters.counter("records.duplicate", "Records received more than once.");
@@ -58,8 +71,8 @@ final class RecordMetrics {
                 "Times that the log was full and the node deleted records that some members may lack.");
         delivery = meters.histogram(
                 "delivery",
-                "Time from a broadcast on another node until this node received the record, according to the clocks of"
-                        + " both nodes.",
+                "Time from a write on another node until this node received the record, according to the clocks of"
+                        + " both nodes. Records that were written together count once.",
                 Arrays.stream(BUCKETS_MILLIS)
                         .mapToObj(millis -> Duration.ofNanos(Math.round(millis * 1e6)))
                         .toArray(Duration[]::new));
@@ -73,8 +86,21 @@ final class RecordMetrics {
         }
     }
 
-    void acknowledged(int count) {
-        broadcast.add(count);
+    void writeRequested(Event.BroadcastRequested request) {
+        if (!RecordCodec.isBroadcast(request.draft())) {
+            keyRequests.add(request.request());
+        }
+    }
+
+    void acknowledged(Effect.Acknowledge write) {
+        written.add(write.count());
+        if (!keyRequests.remove(write.request())) {
+            broadcasts.add(write.count());
+        }
+    }
+
+    void rejected(long request) {
+        keyRequests.remove(request);
     }
 
     /// @param effects the effects of the message; each [Effect.Append] contains new or repaired records

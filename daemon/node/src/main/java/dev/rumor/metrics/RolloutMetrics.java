@@ -1,17 +1,22 @@
 package dev.rumor.metrics;
 
+import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.host.RolloutCounts;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.NullMarked;
 
-/// Gauges for staged rollouts. Their value is NaN while the node is not ready.
+/// The metrics of rollouts, which include deployments. The gauges are NaN while the node is not ready.
 @NullMarked
 final class RolloutMetrics {
 
     private final MeterFactory meters;
     private volatile Supplier<Optional<RolloutCounts>> source = Optional::empty;
+
+    /// Keeps the counters from falling to 0 while the node is not ready.
+    private volatile Map<State, Long> lastEnded = Map.of();
 
     RolloutMetrics(MeterFactory meters) {
         this.meters = meters;
@@ -24,6 +29,22 @@ final class RolloutMetrics {
                 "When a rollout has last failed, or 0.",
                 counts -> counts.lastFailureMillis() / 1e3);
         add("keys.staged", "", "Keys for which this member shows a staged value.", RolloutCounts::stagedKeys);
+        for (State state : State.values()) {
+            if (state.hasEnded()) {
+                meters.counter(
+                        "rollouts.ended",
+                        "",
+                        "Rollouts in the cluster that this node has seen end, by outcome.",
+                        () -> ended(state),
+                        "outcome",
+                        state.label());
+            }
+        }
+    }
+
+    private long ended(State state) {
+        source.get().ifPresent(counts -> lastEnded = counts.ended());
+        return lastEnded.getOrDefault(state, 0L);
     }
 
     void setSource(Supplier<Optional<RolloutCounts>> counts) {

@@ -7,6 +7,7 @@ import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.liveness.Connectivity;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Gauges for the state of the node and of its queues. Their value is NaN until the first update.
@@ -29,6 +31,8 @@ final class StatusMetrics {
 
     /// A member that lacks records for this time is reported by name.
     private static final Duration MIN_LAG = Duration.ofSeconds(5);
+
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127\\.[0-9.]+|\\[[0:]+1]):\\d+");
 
     private final MeterFactory meters;
     private final CommitLag commitLag;
@@ -86,6 +90,18 @@ final class StatusMetrics {
                     "state",
                     isActive ? "active" : "joining");
         }
+        addGauge(
+                "members.scrapable",
+                "",
+                "Present members, including this node, whose --http address is not a loopback address.",
+                s -> count(s, StatusMetrics::isScrapable));
+    }
+
+    private static boolean isScrapable(Status.MemberStatus status) {
+        Details details = status.member().details();
+        return status.reachability() != Reachability.ABSENT
+                && details.has(Details.HTTP)
+                && !LOOPBACK.matcher(details.get(Details.HTTP)).matches();
     }
 
     private void addFaultGauges() {
@@ -111,8 +127,16 @@ final class StatusMetrics {
     }
 
     private void addRecordGauges() {
-        addGauge("open", "", "1 if the node accepts broadcasts, 0 while it starts.", s -> s.isReady() ? 1 : 0);
-        addGauge("records", "", "Records stored on this node.", NodeState::records);
+        addGauge(
+                "open",
+                "",
+                "1 if the node has opened its log for writes, even if the disk is full; 0 while it starts.",
+                s -> s.isReady() ? 1 : 0);
+        addGauge(
+                "records",
+                "",
+                "Records in the log of this node: broadcasts, changes of keys, and internal records.",
+                NodeState::records);
         addGauge(
                 "records.waiting",
                 "",

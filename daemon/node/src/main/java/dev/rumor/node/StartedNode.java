@@ -76,6 +76,7 @@ final class StartedNode {
         }
         warnIfHeapIsSmall();
         observer.catalogOpened(session.services()::current);
+        observer.keysOpened(host.api().keys()::writeCount);
         observer.rolloutsOpened(host.api()::rolloutCounts);
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
         observer.doctorOpened(doctor::failingWatchers, doctor::invalidFiles, doctor::deletionsRemembered);

@@ -2,12 +2,14 @@ package dev.rumor.rollouts;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,8 @@ public final class RolloutMonitor {
 
     /// The id of each rollout, by the id of its staged values.
     private final Map<String, String> byStagedId = new HashMap<>();
+
+    private final Map<State, Long> ended = new EnumMap<>(State.class);
 
     private volatile Optional<RolloutCounts> counts = Optional.empty();
     private @Nullable ScheduledFuture<?> timer;
@@ -100,7 +104,7 @@ public final class RolloutMonitor {
             return;
         }
         List<RolloutProgress> all = keys.rollouts().list();
-        all.reversed().forEach(this::logChange);
+        all.reversed().forEach(this::reportChange);
         known.clear();
         byStagedId.clear();
         delayMicros = 0;
@@ -115,7 +119,7 @@ public final class RolloutMonitor {
         long running = count(Phase.RUNNING);
         long paused = count(Phase.PAUSED);
         int staged = keys.rollouts().staged().byKey().size();
-        counts = Optional.of(new RolloutCounts(running, paused, lastFailureMillis, staged));
+        counts = Optional.of(new RolloutCounts(running, paused, lastFailureMillis, staged, Map.copyOf(ended)));
         if (running + paused > 0) {
             schedule(TimeUnit.MICROSECONDS.convert(POLL));
         }
@@ -126,13 +130,16 @@ public final class RolloutMonitor {
         return known.values().stream().filter(each -> each.phase() == phase).count();
     }
 
-    private void logChange(RolloutProgress now) {
+    private void reportChange(RolloutProgress now) {
         RolloutProgress before = known.get(now.id());
         boolean isOld = before == null
                 ? counts.isEmpty() && now.phase().hasEnded()
                 : before.phase() == now.phase() && before.stage() == now.stage();
         if (isOld) {
             return;
+        }
+        if (now.phase().hasEnded() && (before == null || !before.phase().hasEnded())) {
+            ended.merge(State.valueOf(now.phase().name()), 1L, Long::sum);
         }
         int others = now.values().size() - 1;
         String text = TerminalText.escape(

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
@@ -77,6 +79,43 @@ class NodeMetricsIT {
         assertThat(gauge("rumor.keys.memory")).isEqualTo(1_141);
         assertThat(gauge("rumor.keys.memory.limit")).isEqualTo(2 << 20);
         assertThat(gauge("rumor.keys.too.small")).isZero();
+    }
+
+    @Test
+    void broadcastsAndWritesOfKeysAreCountedSeparately() throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of(), metrics);
+        node.broadcast("news", new byte[1]).join();
+        node.set("a", new byte[1]).join();
+        node.set("b", new byte[1]).join();
+        node.delete("a").join();
+        // A check is an internal record, and counts as neither.
+        node.addCheck(CheckDefinition.ttl(Duration.ofMinutes(1)).withId("job")).join();
+        await().until(() -> counter("rumor.records.broadcast") >= 5);
+        await().until(() -> gauge("rumor.records") >= 5);
+        assertThat(counter("rumor.broadcasts")).isEqualTo(1);
+        assertThat(counter("rumor.key.writes")).isEqualTo(3);
+        assertThat(gauge("rumor.keys")).as("the key b and the check").isEqualTo(2);
+    }
+
+    @Test
+    void onlyPresentMembersWithHttpForOtherHostsAreScrapable(@TempDir Path directory) throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of(), metrics);
+        nodes.start("n2", node).ready().join().host().setDetail(Details.HTTP, "127.0.0.1:7500");
+        nodes.start("n3", node).ready().join().host().setDetail(Details.HTTP, "[::1]:7500");
+        // An ephemeral node would leave the cluster when it is closed.
+        Rumor durable = nodes.start(
+                "n4", Map.of("seeds", TestNodes.address(node), "ephemeral", "false", "data-dir", directory.toString()));
+        durable.ready().join().host().setDetail(Details.HTTP, "0.0.0.0:7500");
+        await().until(() -> node.host().state().join().status().members().stream()
+                        .filter(each -> each.member().details().has(Details.HTTP))
+                        .count()
+                == 3);
+        await().until(() -> gauge("rumor.members.scrapable") == 1);
+        durable.close();
+        await().until(() -> gauge("rumor.links", "state", "absent") == 1);
+        assertThat(gauge("rumor.members.scrapable")).isZero();
     }
 
     @ParameterizedTest

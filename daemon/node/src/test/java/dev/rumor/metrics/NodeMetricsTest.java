@@ -12,6 +12,7 @@ import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.Reachability;
@@ -23,8 +24,10 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.StateRecord;
 import dev.rumor.wire.clients.ClientCodec;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.RecordCodec;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,6 +76,19 @@ class NodeMetricsTest {
         assertThat(value("rumor_records_broadcast_total")).isZero();
         observe(new Event.AlarmExpired(), new Effect.Acknowledge(1, OWN, 1, 3));
         assertThat(value("rumor_records_broadcast_total")).isEqualTo(3);
+        assertThat(value("rumor_broadcasts_total")).isEqualTo(3);
+    }
+
+    @Test
+    void aChangeOfKeysIsARecordButNotABroadcast() {
+        Run.Draft change = RecordCodec.draft(new StateRecord(1, List.of()));
+        Run.Draft empty = new Run.Draft(List.of(RecordCodec.encode("", new byte[0])));
+        observe(new Event.BroadcastRequested(1, change, Quorum.ONE, 0));
+        observe(new Event.BroadcastRequested(2, empty, Quorum.ONE, 0));
+        observe(new Event.BroadcastRequested(3, draft(5), Quorum.ONE, 0), new Effect.Reject(3, "full"));
+        observe(new Event.AlarmExpired(), new Effect.Acknowledge(1, OWN, 1, 1), new Effect.Acknowledge(2, OWN, 2, 1));
+        assertThat(value("rumor_records_broadcast_total")).isEqualTo(2);
+        assertThat(value("rumor_broadcasts_total")).isEqualTo(1);
     }
 
     @Test

@@ -116,6 +116,13 @@ class RolloutClusterTest {
         return METERS.get(name).tags(tags).gauge().value();
     }
 
+    private static double ended(String outcome) {
+        return METERS.get("rumor.rollouts.ended")
+                .tag("outcome", outcome)
+                .functionCounter()
+                .count();
+    }
+
     @Test
     void everyReaderNoticesTheStagingAndTheReturn() {
         write(set("r/a", "kept"), set("r/c", "old"), set("r/d", "old"), set("r/e", "kept"));
@@ -238,6 +245,7 @@ class RolloutClusterTest {
             until(() -> plain.catalogMembers().getFirst().checks().stream()
                     .anyMatch(each -> each.id().equals("web") && each.status() == CheckStatus.PASSING));
             assertThat(plain.get("web")).as("the read makes it a user").isEmpty();
+            double failedBefore = ended("failed");
             // Without a soak time, only the wait for a new run of the check can stop the value.
             RolloutStatus started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO))
                     .join();
@@ -248,7 +256,12 @@ class RolloutClusterTest {
                     .map(RolloutStatus.Host::state)
                     .containsExactly(HostState.FAILED, HostState.WAITING);
             assertThat(canary.get("web")).isEmpty();
-            until(() -> gauge("rumor.rollout.failure.timestamp") > 0);
+            until(() -> gauge("rumor.rollout.failure.timestamp") > 0 && ended("failed") > failedBefore);
+            // The next rollout makes the node read all rollouts again.
+            double abortedBefore = ended("aborted");
+            plain.abortRollout(stage(plan(set("counted", "new")))).join();
+            until(() -> ended("aborted") > abortedBefore);
+            assertThat(ended("failed")).isEqualTo(failedBefore + 1);
         } finally {
             canary.removeCheck("web").join();
             web.stop(0);

@@ -249,6 +249,11 @@ public final class KeyValues implements KeyHealth {
         return writer.isBehind();
     }
 
+    /// The number of keys that were set or deleted through this node. Any thread can call this method.
+    public long writeCount() {
+        return writer.writeCount();
+    }
+
     public DeletionWarnings deletionWarnings() {
         return replica.deletionWarnings();
     }

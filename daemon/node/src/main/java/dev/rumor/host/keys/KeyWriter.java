@@ -15,16 +15,19 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.wire.records.RecordCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
 /// Turns changes of keys into records, and passes them to the node. It belongs to the event loop.
@@ -41,6 +44,7 @@ final class KeyWriter {
     private final MapWaiters waiters;
     private final Executor loop;
     private final Limits limits;
+    private final AtomicLong writeCount = new AtomicLong();
 
     KeyWriter(Replica replica, RequestHandler requests, MapWaiters waiters, Executor loop, Limits limits) {
         this.replica = replica;
@@ -48,6 +52,11 @@ final class KeyWriter {
         this.waiters = waiters;
         this.loop = loop;
         this.limits = limits;
+    }
+
+    /// See [KeyValues#writeCount].
+    long writeCount() {
+        return writeCount.get();
     }
 
     boolean isBehind() {
@@ -126,8 +135,12 @@ final class KeyWriter {
 
     /// @return a task that stops waiting for other members
     private Runnable broadcast(StateRecord record, Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
-        Callback<Acknowledgement> stored =
-                Callback.of(result -> succeedWhenApplied(record, result, callback), failure -> {
+        Callback<Acknowledgement> stored = Callback.of(
+                result -> {
+                    countWrites(record);
+                    succeedWhenApplied(record, result, callback);
+                },
+                failure -> {
                     // A record that waits for the disk still counts for the conditions of later writes.
                     if (failure.code() != ErrorCode.OUTCOME_UNKNOWN) {
                         replica.rejected(record);
@@ -140,6 +153,14 @@ final class KeyWriter {
                 replica.rejected(record);
             }
         };
+    }
+
+    private void countWrites(StateRecord record) {
+        for (Change change : record.changes()) {
+            if (!SystemKeys.contains(change.key())) {
+                writeCount.incrementAndGet();
+            }
+        }
     }
 
     private void succeedWhenApplied(StateRecord record, Acknowledgement result, Callback<Acknowledgement> callback) {

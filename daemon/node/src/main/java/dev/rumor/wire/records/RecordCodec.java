@@ -147,6 +147,12 @@ public final class RecordCodec {
         return count;
     }
 
+    /// Whether the draft has records for readers. A draft never mixes them with changes of keys.
+    public static boolean isBroadcast(Run.Draft draft) {
+        byte[] first = draft.records().getFirst();
+        return first.length == 0 || first[0] != KIND_TAG;
+    }
+
     private static boolean hasKind(Run run, int k, int offset) {
         return run.length(k) > 0 && run.bytes()[offset] == KIND_TAG;
     }
