@@ -1,12 +1,86 @@
 # Alerts for operators of Rumor, with examples in alerts_test.yaml. Each alert names the daemon that reports the problem
-# (`node`), or the cluster if all daemons report the same problem.
+# (`node`), or the cluster if all daemons report the same problem. The labels `job`, `namespace` and `cluster` identify a
+# cluster: Kubernetes gives clusters in different namespaces the same job, and most clusters have the name `default`.
 groups:
   - name: rumor
     rules:
+      # The number of daemons that answer. The history of this series is the list of the known clusters, so it continues
+      # with 0 while the job has only dead targets. It ends when the targets vanish.
+      - record: cluster:rumor_daemons:count
+        expr: |
+          count by (job, namespace, cluster) (rumor_node_info)
+          or (
+              0 * last_over_time(cluster:rumor_daemons:count[7d])
+            and on (job, namespace) max by (job, namespace) (up) == 0
+          )
+
+      # All other alerts need a daemon that answers. This one ignores single targets, because their addresses and names
+      # change. A vanished cluster looks like one that was removed on purpose, so it is forgotten after 7 days.
+      # The second part covers a Prometheus without history, which can recognise the daemons only by their job.
+      # The delay covers a restart of Prometheus, which needs one discovery and one scrape.
+      - alert: RumorClusterDown
+        expr: |
+          (last_over_time(cluster:rumor_daemons:count[7d]) unless cluster:rumor_daemons:count > 0)
+          or (
+              max by (job, namespace) (up{job=~".*rumor.*"}) == 0
+            unless on (job, namespace) cluster:rumor_daemons:count
+          )
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            no daemon{{ with $labels.cluster }} of {{ . }}{{ end }} answers in the job {{ $labels.job }}
+          description: >-
+            The daemons are down, or Prometheus cannot discover or scrape them. No other alert can fire for this
+            cluster. If you have removed the cluster, remove its targets and silence this alert for 7 days.
+
+      # Compares with the member list and not with earlier targets, so that a member can leave or change its address.
+      # Only daemons have the queue `http`: the job of an application with embedded nodes need not scrape the daemons.
+      - alert: RumorDaemonNotScraped
+        expr: |
+          max by (job, namespace, cluster) (
+              (rumor_members_scrapable and on (job, instance) rumor_queue_entries{queue="http"})
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) - cluster:rumor_daemons:count > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "running daemons of {{ $labels.cluster }} without metrics: {{ $value }}"
+          description: >-
+            Prometheus cannot discover or scrape them, so most alerts do not cover them. Compare its targets with
+            `rumor members`.
+
+      # The daemon still answers scrapes, but its gauges keep their last values.
+      - alert: RumorDaemonHangs
+        expr: |
+          rumor_loop_silence_seconds
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          > 30
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} has not responded for {{ $value | humanizeDuration }}"
+          description: Its event loop is blocked, and its other metrics are outdated. Restart the daemon.
+
+      # Its gauges for checks and rollouts are NaN, and a daemon that has reached no seed misses no members.
+      - alert: RumorDaemonNotReady
+        expr: |
+          (rumor_open != 1 or rumor_synchronised != 1)
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} has not finished its start"
+          description: It accepts no writes, or lacks the keys of its cluster. Check its seeds, and run `rumor doctor`.
+
       # Records that are not committed cannot be trimmed, so the logs of all members grow.
       - alert: RumorCommitBlocked
         expr: |
-          max by (job, cluster, member) (
+          max by (job, namespace, cluster, member) (
               rumor_committed_blocker
             * on (job, instance) group_left () (rumor_committed_lag_seconds > bool 60)
             * on (job, instance) group_left (cluster) rumor_node_info
@@ -23,7 +97,7 @@ groups:
       # Uses the member list and not `up`, because a daemon that is down can also be missing from the targets.
       - alert: RumorMemberAbsent
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               rumor_links{state="absent"}
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > 0
@@ -38,7 +112,7 @@ groups:
       # The members remain present, so no other alert reports this fault.
       - alert: RumorLinkBroken
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               rumor_links_broken
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > 0
@@ -54,7 +128,7 @@ groups:
       # Each absence can be too short for RumorMemberAbsent.
       - alert: RumorMemberFlapping
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               rumor_members_flapping
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > 0
@@ -70,7 +144,7 @@ groups:
       # The logs can take days to fill, so this alert comes long before the first refused write.
       - alert: RumorNoMajority
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               sum by (job, instance) (rumor_links{state="absent"}) / sum by (job, instance) (rumor_members)
             * on (job, instance) group_left (cluster) rumor_node_info
           ) >= 0.5
@@ -85,7 +159,7 @@ groups:
 
       - alert: RumorClockSkew
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               rumor_clock_offset_seconds
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > 5
@@ -108,7 +182,7 @@ groups:
         annotations:
           summary: "the log of {{ $labels.node }} is {{ $value | humanizePercentage }} full"
           description: >-
-            At its limit (--retain-hard), {{ $labels.node }} refuses broadcasts or deletes records that some members lack.
+            At its limit (--retain-hard), {{ $labels.node }} refuses writes or deletes records that some members lack.
             The log grows while members are absent: `rumor members` lists them.
 
       - alert: RumorDiskFull
@@ -121,12 +195,12 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.node }} is full"
           description: >-
-            {{ $labels.node }} refuses broadcasts and does not store records of other members until there is space.
+            {{ $labels.node }} refuses writes and does not store records of other members until there is space.
 
       # All daemons report the fault, so the alert also fires if the member itself is not scraped.
       - alert: RumorMemberFaulty
         expr: |
-          max by (job, cluster, member, cause) (
+          max by (job, namespace, cluster, member, cause) (
               (rumor_member_behind_seconds unless rumor_member_behind_seconds{cause="none"})
             * on (job, instance) group_left (cluster) rumor_node_info
           )
@@ -141,7 +215,7 @@ groups:
       # All daemons have the same keys, so the cluster is reported once.
       - alert: RumorKeysNearLimit
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               (
                   (
                       rumor_keys_memory_bytes / rumor_keys_memory_limit_bytes > 0.8
@@ -184,7 +258,7 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.node }} takes {{ $value | humanizeDuration }} for a sync"
           description: >-
-            One in a hundred syncs takes more than 0.1 s on {{ $labels.node }}, and broadcasts wait for the sync.
+            One in a hundred syncs takes more than 0.1 s on {{ $labels.node }}, and writes wait for the sync.
 
       # Slow peers are excluded: they are normal under load.
       - alert: RumorDrops
@@ -198,7 +272,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} drops {{ $value | humanize }} a second: {{ $labels.reason }}"
           description: >-
-            Records, broadcasts, frames or connections are dropped or refused at {{ $labels.node }}, for the reason
+            Records, writes, frames or connections are dropped or refused at {{ $labels.node }}, for the reason
             {{ $labels.reason }}. Dropped records are requested again, and refused clients receive an error.
 
       # Reduce the time if your certificates are valid for less than a month.
@@ -223,7 +297,7 @@ groups:
           severity: warning
         annotations:
           summary: "critical checks on {{ $labels.node }}: {{ $value }}"
-          description: "`rumor service list` shows the affected instances. Maintenance also counts as a critical check."
+          description: "`rumor service list` shows the affected instances. Maintenance does not count as a critical check."
 
       # Without services, RumorNoMajority covers all consequences.
       - alert: RumorIsolated
@@ -240,7 +314,7 @@ groups:
       # Every member reports the rollouts of the whole cluster.
       - alert: RumorRolloutFailed
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
             (rumor_rollout_failure_timestamp_seconds > 0)
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > time() - 15 * 60
@@ -252,7 +326,7 @@ groups:
 
       - alert: RumorRolloutPaused
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
             rumor_rollouts{state="paused"}
             * on (job, instance) group_left (cluster) rumor_node_info
           ) > 0

@@ -107,7 +107,7 @@ tests:
             exp_annotations:
               summary: the log of n1 is 85.94% full
               description: >-
-                At its limit (--retain-hard), n1 refuses broadcasts or deletes records that some members lack. The log
+                At its limit (--retain-hard), n1 refuses writes or deletes records that some members lack. The log
                 grows while members are absent: `rumor members` lists them.
 
   - name: a disk with slow syncs causes an alert, and a disk that is rarely slow does not
@@ -139,7 +139,7 @@ tests:
             exp_annotations:
               summary: the disk of n1 takes 190ms for a sync
               description: >-
-                One in a hundred syncs takes more than 0.1 s on n1, and broadcasts wait for the sync.
+                One in a hundred syncs takes more than 0.1 s on n1, and writes wait for the sync.
 
   - name: repeated drops cause an alert with the reason, and slow peers do not
     interval: 15s
@@ -163,7 +163,7 @@ tests:
             exp_annotations:
               summary: "n1 drops 2 a second: broadcast_refused"
               description: >-
-                Records, broadcasts, frames or connections are dropped or refused at n1, for the reason
+                Records, writes, frames or connections are dropped or refused at n1, for the reason
                 broadcast_refused. Dropped records are requested again, and refused clients receive an error.
 
   - name: a full disk causes an alert until there is space
@@ -182,7 +182,7 @@ tests:
           - exp_labels: {severity: critical, job: rumor, instance: "a:7500", node: n1, cluster: default}
             exp_annotations:
               summary: the disk of n1 is full
-              description: n1 refuses broadcasts and does not store records of other members until there is space.
+              description: n1 refuses writes and does not store records of other members until there is space.
       - eval_time: 4m
         alertname: RumorDiskFull
 
@@ -344,7 +344,7 @@ tests:
           - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, status: critical}
             exp_annotations:
               summary: "critical checks on n1: 2"
-              description: "`rumor service list` shows the affected instances. Maintenance also counts as a critical check."
+              description: "`rumor service list` shows the affected instances. Maintenance does not count as a critical check."
       - eval_time: 10m
         alertname: RumorIsolated
         exp_alerts:
@@ -476,3 +476,333 @@ tests:
               description: The daemon ignores them, and its next start can fail. `rumor doctor` names the files.
       - eval_time: 9m
         alertname: RumorFileInvalid
+
+  - name: the death of the last daemon causes an alert until a daemon returns
+    interval: 1m
+    input_series:
+      - series: up{job="gossip",instance="a:7500"}
+        values: 1x5 0x34
+      - series: rumor_node_info{job="gossip",instance="a:7500",node="n1",cluster="default"}
+        values: 1x5 stale
+      - series: up{job="gossip",instance="b:7500"}
+        values: 1x10 0x19 1x9
+      - series: rumor_node_info{job="gossip",instance="b:7500",node="n2",cluster="default"}
+        values: 1x10 stale _x19 1x9
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RumorClusterDown
+      - eval_time: 13m
+        alertname: RumorClusterDown
+      - eval_time: 14m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gossip, cluster: default}
+            exp_annotations:
+              summary: no daemon of default answers in the job gossip
+              description: &down >-
+                The daemons are down, or Prometheus cannot discover or scrape them. No other alert can fire for this
+                cluster. If you have removed the cluster, remove its targets and silence this alert for 7 days.
+      - eval_time: 30m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gossip, cluster: default}
+            exp_annotations:
+              summary: no daemon of default answers in the job gossip
+              description: *down
+      - eval_time: 31m
+        alertname: RumorClusterDown
+
+  - name: a cluster that vanishes from discovery causes an alert, although its namesake in another namespace runs
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",namespace="shop",instance="a:7500"}
+        values: 1x10 stale
+      - series: rumor_node_info{job="rumor",namespace="shop",instance="a:7500",node="rumor-0",cluster="default"}
+        values: 1x10 stale
+      - series: up{job="rumor",namespace="bank",instance="b:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",namespace="bank",instance="b:7500",node="rumor-0",cluster="default"}
+        values: 1x40
+    alert_rule_test:
+      - eval_time: 13m
+        alertname: RumorClusterDown
+      - eval_time: 14m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, namespace: shop, cluster: default}
+            exp_annotations:
+              summary: no daemon of default answers in the job rumor
+              description: *down
+      - eval_time: 40m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, namespace: shop, cluster: default}
+            exp_annotations:
+              summary: no daemon of default answers in the job rumor
+              description: *down
+
+  - name: a cluster that vanishes causes an alert, although other clusters run in its job and in another job
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x10 stale
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="east"}
+        values: 1x10 stale
+      - series: up{job="rumor",instance="b:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n1",cluster="west"}
+        values: 1x40
+      - series: up{job="staging",instance="c:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="staging",instance="c:7500",node="n1",cluster="east"}
+        values: 1x40
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, cluster: east}
+            exp_annotations:
+              summary: no daemon of east answers in the job rumor
+              description: *down
+
+  - name: a Prometheus without history reports the dead targets of Rumor, and those of no other job
+    interval: 1m
+    input_series:
+      - series: up{job="shop-rumor",instance="a:7500"}
+        values: 0x10 1x29
+      - series: rumor_node_info{job="shop-rumor",instance="a:7500",node="n1",cluster="default"}
+        values: _x11 1x29
+      - series: up{job="node",instance="b:9100"}
+        values: 0x40
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RumorClusterDown
+      - eval_time: 5m
+        alertname: RumorClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop-rumor}
+            exp_annotations:
+              summary: no daemon answers in the job shop-rumor
+              description: *down
+      - eval_time: 12m
+        alertname: RumorClusterDown
+      - eval_time: 40m
+        alertname: RumorClusterDown
+
+  - name: a Prometheus that has never seen Rumor has no alerts
+    interval: 1m
+    input_series:
+      - series: up{job="node",instance="b:9100"}
+        values: 1x10 0x30
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: RumorClusterDown
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 40m
+        exp_samples: []
+
+  - name: a scale down causes no alert, even if the target of the member remains
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members_scrapable{job="rumor",instance="a:7500"}
+        values: 3x10 1x29
+      - series: rumor_queue_entries{job="rumor",instance="a:7500",queue="http"}
+        values: 1x40
+      - series: up{job="rumor",instance="b:7500"}
+        values: 1x10 stale
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x10 stale
+      - series: up{job="rumor",instance="c:7500"}
+        values: 1x10 0x29
+      - series: rumor_node_info{job="rumor",instance="c:7500",node="n3",cluster="default"}
+        values: 1x10 stale
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: RumorDaemonNotScraped
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 40m
+        exp_samples: []
+
+  - name: a rolling restart with new addresses and names causes no alert
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x5 stale
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x5 stale
+      - series: rumor_members_scrapable{job="rumor",instance="a:7500"}
+        values: 2x5 stale
+      - series: rumor_queue_entries{job="rumor",instance="a:7500",queue="http"}
+        values: 1x5 stale
+      - series: up{job="rumor",instance="b:7500"}
+        values: 1x10 stale
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x10 stale
+      - series: rumor_members_scrapable{job="rumor",instance="b:7500"}
+        values: 2x5 1 2x3 stale
+      - series: rumor_queue_entries{job="rumor",instance="b:7500",queue="http"}
+        values: 1x10 stale
+      - series: up{job="rumor",instance="c:7500"}
+        values: _x8 0 1x31
+      - series: rumor_node_info{job="rumor",instance="c:7500",node="n3",cluster="default"}
+        values: _x9 1x31
+      - series: rumor_members_scrapable{job="rumor",instance="c:7500"}
+        values: _x9 2 2 1 2x28
+      - series: rumor_queue_entries{job="rumor",instance="c:7500",queue="http"}
+        values: _x9 1x31
+      - series: up{job="rumor",instance="d:7500"}
+        values: _x14 1x26
+      - series: rumor_node_info{job="rumor",instance="d:7500",node="n4",cluster="default"}
+        values: _x14 1x26
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: RumorDaemonNotScraped
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 40m
+        exp_samples: []
+
+  - name: two minutes without targets, as after a restart of Prometheus or of the only daemon, cause no alert
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x10 stale _ 1x27
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x10 stale _ 1x27
+    alert_rule_test:
+      - eval_time: 13m
+        alertname: RumorClusterDown
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 40m
+        exp_samples: []
+
+  - name: running daemons cause an alert if their scrapes fail or their targets vanish
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members_scrapable{job="rumor",instance="a:7500"}
+        values: 3x40
+      - series: rumor_queue_entries{job="rumor",instance="a:7500",queue="http"}
+        values: 1x40
+      - series: up{job="rumor",instance="b:7500"}
+        values: 1x10 stale _x19 1x9
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x10 stale _x19 1x9
+      - series: up{job="rumor",instance="c:7500"}
+        values: 1x10 0x19 1x9
+      - series: rumor_node_info{job="rumor",instance="c:7500",node="n3",cluster="default"}
+        values: 1x10 stale _x19 1x9
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RumorDaemonNotScraped
+      - eval_time: 30m
+        alertname: RumorDaemonNotScraped
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "running daemons of default without metrics: 2"
+              description: >-
+                Prometheus cannot discover or scrape them, so most alerts do not cover them. Compare its targets with
+                `rumor members`.
+      - eval_time: 31m
+        alertname: RumorDaemonNotScraped
+
+  - name: the job of an embedded node need not scrape the daemons
+    interval: 1m
+    input_series:
+      - series: up{job="shop",instance="a:8080"}
+        values: 1x40
+      - series: rumor_node_info{job="shop",instance="a:8080",node="app",cluster="default"}
+        values: 1x40
+      - series: rumor_members_scrapable{job="shop",instance="a:8080"}
+        values: 3x40
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: RumorDaemonNotScraped
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 40m
+        exp_samples: []
+
+  - name: a daemon that answers only scrapes causes an alert
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x20
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_loop_silence_seconds{job="rumor",instance="a:7500"}
+        values: 5x5 60+60x4 5x9
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: RumorDaemonHangs
+      - eval_time: 8m
+        alertname: RumorDaemonHangs
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 has not responded for 3m 0s
+              description: Its event loop is blocked, and its other metrics are outdated. Restart the daemon.
+      - eval_time: 11m
+        alertname: RumorDaemonHangs
+
+  - name: a daemon causes an alert until it accepts writes and is synchronised
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_open{job="rumor",instance="a:7500"}
+        values: NaN 0x19 1x19
+      - series: rumor_synchronised{job="rumor",instance="a:7500"}
+        values: NaN 1x19 0x9 1x9
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RumorDaemonNotReady
+      - eval_time: 16m
+        alertname: RumorDaemonNotReady
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 has not finished its start
+              description: It accepts no writes, or lacks the keys of its cluster. Check its seeds, and run `rumor doctor`.
+      - eval_time: 30m
+        alertname: RumorDaemonNotReady
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 has not finished its start
+              description: It accepts no writes, or lacks the keys of its cluster. Check its seeds, and run `rumor doctor`.
+      - eval_time: 31m
+        alertname: RumorDaemonNotReady
+
+  - name: an alert about a cluster names its namespace
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",namespace="shop",instance="a:7500",node="rumor-0",cluster="default"}
+        values: 1x10
+      - series: rumor_links{job="rumor",namespace="shop",instance="a:7500",state="absent"}
+        values: 1x10
+      - series: rumor_node_info{job="rumor",namespace="bank",instance="b:7500",node="rumor-0",cluster="default"}
+        values: 1x10
+      - series: rumor_links{job="rumor",namespace="bank",instance="b:7500",state="absent"}
+        values: 0x10
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, namespace: shop, cluster: default}
+            exp_annotations:
+              summary: "absent members in default: 1"
+              description: No member has reached them for two minutes. `rumor members` lists them.

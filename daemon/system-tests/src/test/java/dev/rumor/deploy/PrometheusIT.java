@@ -29,12 +29,19 @@ class PrometheusIT {
 
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))
-                .contains("is valid prometheus config file syntax", "20 rules found");
+                .contains("is valid prometheus config file syntax", "25 rules found");
     }
 
     @Test
     void alertsFireAsInTheExamples() {
         assertThat(ExternalTool.required("promtool").run("", "test", "rules", EXAMPLES))
+                .endsWith("SUCCESS");
+    }
+
+    @Test
+    void alertsLastAsInTheExamplesOfSeveralDays() {
+        assertThat(ExternalTool.required("promtool")
+                        .run("", "test", "rules", "deploy/prometheus/alerts_days_test.yaml"))
                 .endsWith("SUCCESS");
     }
 
