@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -70,5 +73,45 @@ class GrafanaTest {
                 }
             }
         }
+    }
+
+    /// With a range query, the panel would show the last value of a dead cluster as the current one. Without the
+    /// mapping, a missing value would have the colour of the lowest threshold, which is usually green.
+    @ParameterizedTest
+    @MethodSource("all")
+    void aSingleValueIsCurrentOrShownAsMissing(GrafanaDashboard dashboard) {
+        assertThat(dashboard.panels())
+                .filteredOn(panel -> panel.path("type").asString().equals("stat"))
+                .isNotEmpty()
+                .allSatisfy(panel -> {
+                    assertThat(panel.path("targets"))
+                            .allMatch(target -> target.path("instant").asBoolean(false)
+                                    && !target.path("range").asBoolean(true));
+                    JsonNode missing = panel.at("/fieldConfig/defaults/mappings/0/options");
+                    assertThat(missing.path("match").asString()).isEqualTo("null+nan");
+                    assertThat(missing.at("/result/text").asString()).isEqualTo("No data");
+                    assertThat(missing.at("/result/color").asString()).isEqualTo("text");
+                });
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void everySeriesOfAPanelBelongsToTheSelectedJobAndNamespace(GrafanaDashboard dashboard) {
+        Pattern unselected =
+                Pattern.compile("\\b(up|(rumor|jvm|process)_\\w+)\\b(?!\\{job=\"\\$job\",namespace=~\"\\$namespace\")");
+        assertThat(dashboard.json().path("panels").findValuesAsString("expr"))
+                .isNotEmpty()
+                .allSatisfy(expression -> assertThat(expression).doesNotContainPattern(unselected));
+    }
+
+    /// In spite of its name, `rumor_records_broadcast_total` also counts changes of keys and internal records.
+    @Test
+    void panelsAboutBroadcastsCountOnlyBroadcasts() {
+        assertThat(all().flatMap(dashboard -> dashboard.queries("rumor").stream()))
+                .filteredOn(query -> query.panel().toLowerCase(Locale.ROOT).contains("broadcast"))
+                .isNotEmpty()
+                .allSatisfy(query -> assertThat(query.expression())
+                        .contains("rumor_broadcasts_total")
+                        .doesNotContain("rumor_records"));
     }
 }

@@ -130,8 +130,8 @@ class ComposeIT {
         }
     }
 
-    /// Some queries have data only while all daemons run, others only while one is missing. This test kills a
-    /// daemon, so it comes last.
+    /// Some queries have data only while all daemons run, others only while one is missing. This test kills all
+    /// daemons, so it comes last.
     @Test
     @Order(Integer.MAX_VALUE)
     void allQueriesOfTheDashboardsAndAlertsHaveData() {
@@ -143,12 +143,24 @@ class ComposeIT {
         long start = System.nanoTime();
         daemons.forEach(ComposeIT::load);
         awaitData(queries, query -> !query.expression().contains("blocker"));
+        await("each daemon knows how many daemons Prometheus must scrape")
+                .until(() -> prometheus.hasData("min(rumor_members_scrapable) == " + DAEMONS
+                        + " and on () cluster:rumor_daemons:count == " + DAEMONS));
+        assertThat(prometheus.hasData("ALERTS{alertname='RumorClusterDown'}")).isFalse();
         Docker.run("kill", daemons.getLast());
         awaitData(queries, query -> true);
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
+        killAll(daemons.subList(0, daemons.size() - 1));
         assertThat(prometheus.rules())
-                .hasSize(20)
+                .hasSize(25)
                 .allSatisfy(rule -> assertThat(rule.path("health").asString()).isEqualTo("ok"));
+    }
+
+    /// The alert is pending at first. The examples of promtool check how long it takes to fire.
+    private void killAll(List<String> running) {
+        running.forEach(daemon -> Docker.run("kill", daemon));
+        await("an alert about the dead cluster")
+                .until(() -> prometheus.hasData("ALERTS{alertname='RumorClusterDown',cluster='default'}"));
     }
 
     /// Waits until each query has had data once.
@@ -179,7 +191,7 @@ class ComposeIT {
     /// Returns the series in the alerts. The alerts themselves have no data while the cluster is healthy.
     private static List<GrafanaDashboard.Query> alertSeries() {
         String alerts = Checkout.read("deploy/prometheus/alerts.yaml");
-        return Pattern.compile("\\brumor_[a-z_]+(\\{[^}]*})?")
+        return Pattern.compile("\\b(cluster:)?rumor_[a-z_:]+(\\{[^}]*})?")
                 .matcher(alerts)
                 .results()
                 .map(MatchResult::group)
