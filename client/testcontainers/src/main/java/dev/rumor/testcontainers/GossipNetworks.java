@@ -2,7 +2,6 @@ package dev.rumor.testcontainers;
 
 import com.github.dockerjava.api.model.ContainerNetwork;
 import dev.rumor.client.Address;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,8 +39,23 @@ final class GossipNetworks {
         return !Collections.disjoint(networksOf(one), networksOf(other));
     }
 
+    /// Daemons that move together lose their connections to each other for some seconds. So if the daemons are a part
+    /// of one group, the smaller part moves.
+    synchronized void separate(List<RumorContainer> group) {
+        List<RumorContainer> before = networks.keySet().stream()
+                .filter(each -> areConnected(each, group.get(0)))
+                .toList();
+        List<RumorContainer> rest =
+                before.stream().filter(each -> !group.contains(each)).toList();
+        if (!before.containsAll(group) || rest.size() >= group.size()) {
+            move(group);
+        } else if (!rest.isEmpty()) {
+            move(rest);
+        }
+    }
+
     /// Moves the daemons from all their networks into a new one.
-    synchronized void separate(Collection<RumorContainer> group) {
+    private void move(List<RumorContainer> group) {
         Network side = newNetwork();
         // The engine can run out of subnets. The daemons must then stay where they are.
         side.getId();

@@ -136,8 +136,11 @@ public final class RumorCluster implements Startable {
         awaitGroups();
     }
 
-    /// Separates these daemons from all others. They still reach each other, and the clients of all daemons stay
-    /// connected. Each call makes one more group.
+    /// Separates these daemons from all others. The daemons of each side still reach each other, and all clients stay
+    /// connected. Call it again for a third group.
+    ///
+    /// This takes up to about 15 seconds, until the daemons have noticed the loss. If both sides have several
+    /// daemons, those of the smaller side also lose each other during this time.
     public synchronized void partition(RumorContainer... group) {
         List<RumorContainer> distinct = Arrays.stream(Objects.requireNonNull(group, "the group must not be null"))
                 .distinct()

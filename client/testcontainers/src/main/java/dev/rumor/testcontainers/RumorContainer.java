@@ -51,8 +51,7 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     }
 
     /// @param image Testcontainers pulls it only if its name contains a `/`, because the project does not own names
-    /// such
-    ///     as `rumor` in the default registry
+    ///     such as `rumor` in the default registry
     public RumorContainer(String image) {
         super(checkName(image));
         if (!image.contains("/")) {
@@ -66,7 +65,7 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
             // Each health check starts a JVM. Those of a large cluster would take the processors from the test.
             create.withHealthcheck(new HealthCheck().withTest(List.of("NONE")));
             ports.bind(
-                    create.getHostConfig().getPortBindings(),
+                    Objects.requireNonNull(create.getHostConfig()).getPortBindings(),
                     getHost(),
                     dockerClient.infoCmd().exec().getOperatingSystem());
         });
@@ -86,8 +85,7 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     }
 
     /// Returns a connected client, which [#stop] closes. All calls return the same client until it is closed or has
-    /// lost
-    /// its connection, so call this method again after a restart.
+    /// lost its connection, so call this method again after a restart.
     ///
     /// @throws IllegalStateException if the daemon is not running
     public synchronized RumorClient client() {
