@@ -16,11 +16,11 @@ class ClusterSizeIT {
 
     @Test
     void aClusterGrowsFromFiveToFifteenAndEvictsOne(RumorImage image) {
-        try (ContainerCluster cluster = new ContainerCluster(image, 5)) {
+        try (ContainerCluster cluster = new ContainerCluster(image, 15, 5)) {
             cluster.startClients(List.of(cluster.daemon(1), cluster.daemon(2)));
             cluster.awaitAcknowledged(500);
             long start = System.nanoTime();
-            cluster.addDaemons(10);
+            cluster.startRemainingDaemons();
             cluster.stopClients();
             cluster.awaitCommitted("ten daemons joined five at the same time", start);
 

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
+import dev.rumor.node.TestTimeout;
+import dev.rumor.testcontainers.RumorCluster;
 import dev.rumor.trial.BroadcastingClient;
 import dev.rumor.trial.ExpectedRecords;
 import dev.rumor.trial.NodeReader;
@@ -14,29 +16,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.testcontainers.containers.Container.ExecResult;
-import org.testcontainers.containers.Network;
 import org.testcontainers.lifecycle.Startables;
 
-/// Daemons `n1`, `n2` and so on in containers of one network, and clients that broadcast through them. The
-/// methods that wait for equal or committed records also check that no acknowledged record is missing.
+/// A [RumorCluster], and clients that broadcast through its daemons. The methods that wait for equal or
+/// committed records also check that no acknowledged record is missing.
 final class ContainerCluster implements AutoCloseable {
 
     /// All containers together may get only one core, and the load must leave a part of it to a starting daemon.
     private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(80);
 
-    private final RumorImage image;
-    private final Network network = Network.newNetwork();
+    private final RumorCluster containers;
     private final List<DaemonContainer> daemons = new ArrayList<>();
     private final List<BroadcastingClient> clients = new ArrayList<>();
     private final ExpectedRecords expectedRecords = new ExpectedRecords();
 
-    ContainerCluster(RumorImage image, int size) {
-        this.image = image;
+    /// @param started the number of daemons that start now; [#startRemainingDaemons] starts the others
+    ContainerCluster(RumorImage image, int size, int started) {
+        containers =
+                new RumorCluster(image.name(), size).withEachDaemon(each -> each.withStartupTimeout(TestTimeout.LIMIT));
         try {
-            addDaemons(size);
+            addDaemons(started);
+            Startables.deepStart(containers.daemons().subList(0, started)).join();
             awaitCommitted("the start");
         } catch (RuntimeException | Error e) {
             close();
@@ -44,18 +46,9 @@ final class ContainerCluster implements AutoCloseable {
         }
     }
 
-    RumorImage image() {
-        return image;
-    }
-
-    Network network() {
-        return network;
-    }
-
-    /// The address of this host in the network.
-    static String gateway(Network network) {
-        return Docker.run(
-                "network", "inspect", "--format", "{{range .IPAM.Config}}{{.Gateway}}{{end}}", network.getId());
+    /// Stops, starts and separates the daemons.
+    RumorCluster containers() {
+        return containers;
     }
 
     List<DaemonContainer> daemons() {
@@ -73,25 +66,28 @@ final class ContainerCluster implements AutoCloseable {
                 .toList();
     }
 
-    /// Starts this many additional daemons at the same time, and returns when they are ready.
-    void addDaemons(int additional) {
-        List<DaemonContainer> added = IntStream.rangeClosed(daemons.size() + 1, daemons.size() + additional)
-                .mapToObj(number -> new DaemonContainer(image, network, "n" + number))
-                .toList();
-        daemons.addAll(added);
-        Startables.deepStart(added).join();
+    /// Starts them at the same time, and returns when they have joined.
+    void startRemainingDaemons() {
+        addDaemons(containers.daemons().size());
+        containers.start();
+    }
+
+    private void addDaemons(int total) {
+        for (int number = daemons.size() + 1; number <= total; number++) {
+            daemons.add(new DaemonContainer("n" + number, containers.daemon(number)));
+        }
     }
 
     /// Adds a daemon that is in another network.
     void add(DaemonContainer daemon) {
         daemons.add(daemon);
-        daemon.start();
+        daemon.container().start();
     }
 
     /// Removes the daemon and its volume.
     void remove(DaemonContainer daemon) {
         daemons.remove(daemon);
-        daemon.stop();
+        daemon.container().stop();
     }
 
     // --- broadcasts
@@ -189,7 +185,6 @@ final class ContainerCluster implements AutoCloseable {
     @Override
     public void close() {
         stopClients();
-        daemons.parallelStream().forEach(DaemonContainer::stop);
-        network.close();
+        containers.close();
     }
 }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
+import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.client.Address;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
-import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.node.TestTimeout;
+import dev.rumor.testcontainers.RumorContainer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +45,7 @@ class ContainerFailureIT {
     void startCluster(RumorImage image) {
         if (!isRecovered) {
             removeAll();
-            cluster = new ContainerCluster(image, 5);
+            cluster = new ContainerCluster(image, 5, 5);
         }
         isRecovered = false;
         cluster.startClients(cluster.daemons());
@@ -70,7 +73,7 @@ class ContainerFailureIT {
 
     @Test
     void aClientOnAnotherHostCannotRemoveMembersWithoutEncryption() {
-        String n1 = cluster.daemon(1).networkSettings().getIpAddress();
+        String n1 = cluster.daemon(1).gossipNetworks().getFirst().getIpAddress();
         assertThatThrownBy(() -> cluster.daemon(2).rumor("leave", "--node", n1))
                 .hasMessageContaining("only programs on its host can remove members");
     }
@@ -91,7 +94,7 @@ class ContainerFailureIT {
         cluster.daemon(2).kill();
         cluster.awaitAcknowledged(500);
         long start = System.nanoTime();
-        cluster.daemon(2).restart();
+        cluster.containers().start(cluster.daemon(2).container());
         awaitRecovery("a killed daemon was restarted", start);
     }
 
@@ -106,7 +109,8 @@ class ContainerFailureIT {
         cluster.startClients(cluster.others(n4));
         cluster.awaitAcknowledged(500);
         long start = System.nanoTime();
-        n4.replace();
+        n4.container().stop();
+        cluster.containers().start(n4.container());
         awaitRecovery("a killed daemon was restarted without its volume", start);
         cluster.startClients(List.of(n4));
         cluster.awaitAcknowledged(20);
@@ -116,16 +120,16 @@ class ContainerFailureIT {
     @Test
     void aDaemonWithANewAddressCatchesUp() {
         DaemonContainer n5 = cluster.daemon(5);
-        String address = n5.networkSettings().getIpAddress();
-        n5.disconnect();
+        String network = cluster.daemon(1).gossipNetworks().getFirst().getNetworkID();
+        String address = n5.addressIn(network);
+        cluster.containers().partition(n5.container());
         cluster.awaitAcknowledged(500);
         // This container can take the address that is now free.
-        String otherContainer = Docker.run(
-                "run", "--detach", "--network", cluster.network().getId(), RumorImage.DEBIAN, "sleep", "600");
+        String otherContainer = Docker.run("run", "--detach", "--network", network, RumorImage.DEBIAN, "sleep", "600");
         try {
             long start = System.nanoTime();
-            n5.reconnect();
-            assertThat(n5.networkSettings().getIpAddress()).isNotEqualTo(address);
+            cluster.containers().heal();
+            assertThat(n5.addressIn(network)).isNotEqualTo(address);
             awaitRecovery("a new address", start);
         } finally {
             Docker.run("rm", "--force", "--volumes", otherContainer);
@@ -171,24 +175,24 @@ class ContainerFailureIT {
         cluster.stopClients();
         n1.rumor("set", "--wait", "all", "--within", "1m", "shared", "before");
         Set<String> lost = new ConcurrentSkipListSet<>();
-        try (RumorClient client = n1.client();
-                KeyWatch watch = client.watch("", "")) {
+        try (KeyWatch watch = n1.client().watch("", "")) {
             Thread.ofVirtual()
                     .start(() -> watch.forEachRemaining(event -> {
                         if (event instanceof KeyEvent.Conflict(KeyValue value, KeyValue winner)) {
                             lost.add(value.key());
                         }
                     }));
-            n5.disconnect();
+            long end = System.nanoTime() + PARTITION.toNanos();
+            cluster.containers().partition(n5.container());
             int writes = 0;
-            for (long end = System.nanoTime() + PARTITION.toNanos(); System.nanoTime() < end; writes++) {
+            for (; writes == 0 || System.nanoTime() < end; writes++) {
                 n1.rumor("set", "shared", "connected " + writes);
                 n5.rumor("set", "shared", "disconnected " + writes);
                 n5.rumor("set", "n5/" + writes, "value");
             }
             int size = writes + 1;
             long start = System.nanoTime();
-            n5.reconnect();
+            cluster.containers().heal();
             await("equal keys").until(() -> {
                 List<List<KeyValue>> maps =
                         cluster.daemons().stream().map(ContainerFailureIT::keys).toList();
@@ -205,8 +209,8 @@ class ContainerFailureIT {
     }
 
     private static List<KeyValue> keys(DaemonContainer daemon) {
-        try (RumorClient client = daemon.client()) {
-            return client.list("");
+        try {
+            return daemon.client().list("");
         } catch (RumorException unreachable) {
             return List.of();
         }
@@ -216,15 +220,21 @@ class ContainerFailureIT {
     @Test
     void aDaemonWithHighLatencyCanJoinAndBroadcast(RumorImage image) {
         Duration delay = Duration.ofMillis(100);
+        // The daemon advertises its proxy, so the proxy needs the port before the daemon starts.
+        String published = "127.0.0.1:" + DaemonProcess.freePorts(1).getFirst();
         try (Network remoteNetwork = Network.newNetwork()) {
-            DaemonContainer remote = new DaemonContainer(image, remoteNetwork, "far");
-            try (remote;
-                    DelayingProxy toRemote = new DelayingProxy(remote.address(), delay);
+            try (RumorContainer container = new RumorContainer(image.name());
+                    DelayingProxy toRemote = new DelayingProxy(published, delay);
                     DelayingProxy toCluster =
                             new DelayingProxy(cluster.daemon(1).address(), delay)) {
-                remote.withOptions(
-                        "--seeds", ContainerCluster.gateway(remoteNetwork) + ":" + toCluster.port(),
-                        "--advertise", ContainerCluster.gateway(cluster.network()) + ":" + toRemote.port());
+                container
+                        .withNetwork(remoteNetwork)
+                        .withStartupTimeout(TestTimeout.LIMIT)
+                        .withEnv("RUMOR_NAME", "far")
+                        .withEnv("RUMOR_SEEDS", DaemonContainer.gateway(remoteNetwork) + ":" + toCluster.port())
+                        .withEnv("RUMOR_ADVERTISE", cluster.daemon(1).gateway() + ":" + toRemote.port())
+                        .setPortBindings(List.of(published + ":" + Address.DEFAULT_PORT));
+                DaemonContainer remote = new DaemonContainer("far", container);
                 long start = System.nanoTime();
                 cluster.add(remote);
                 cluster.startClients(List.of(remote));
@@ -250,12 +260,12 @@ class ContainerFailureIT {
     void daemonsCanBeRestartedOneByOneUnderLoad() {
         long start = System.nanoTime();
         for (DaemonContainer each : cluster.daemons()) {
-            each.stopDaemon();
+            cluster.containers().stop(each.container());
             assertThat(each.state().getExitCodeLong())
                     .as("exit code of " + each)
                     .isZero();
-            each.restart();
-            each.awaitConnections(4);
+            cluster.containers().start(each.container());
+            assertThat(each.status().connected()).isEqualTo(4);
         }
         System.out.printf(
                 Locale.ROOT,

@@ -48,11 +48,11 @@ record PacketFilter(DaemonContainer daemon) {
     /// Drops all packets from the other daemon. Packets in the other direction still pass.
     void dropFrom(DaemonContainer other) {
         acceptFromHost();
-        change("-A", "INPUT", "-s", other.networkSettings().getIpAddress(), "-j", "DROP");
+        other.networks().forEach(each -> change("-A", "INPUT", "-s", each.getIpAddress(), "-j", "DROP"));
     }
 
     private void acceptFromHost() {
-        change("-A", "INPUT", "-s", daemon.networkSettings().getGateway(), "-j", "ACCEPT");
+        change("-A", "INPUT", "-s", daemon.gateway(), "-j", "ACCEPT");
     }
 
     /// Removes all rules.
