@@ -154,6 +154,18 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Only for ArchitectureTest. Its libraries could change the versions that the program gets. -->
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-testcontainers</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -69,6 +71,7 @@ class ArchitectureTest {
             "simulate",
             "bench",
             "compat",
+            "testcontainers",
             "client");
 
     private static final DescribedPredicate<JavaClass> OUTSIDE_THE_API = resideInAPackage("dev.rumor..")
@@ -378,6 +381,37 @@ class ArchitectureTest {
                                 "com.google.protobuf..",
                                 "dev.rumor.proto..")))
                 .check(CLASSES);
+    }
+
+    /// An application may have any release of the client, so the module uses only its public package.
+    @Test
+    void theTestcontainersModuleNeedsOnlyTheClientAndTestcontainers() {
+        DescribedPredicate<JavaClass> module = inModule("client/testcontainers");
+        classes()
+                .that(module)
+                .should()
+                .resideInAPackage("dev.rumor.testcontainers")
+                .andShould()
+                .onlyDependOnClassesThat(module.or(resideInAnyPackage(
+                                "java..",
+                                "org.jspecify..",
+                                "dev.rumor.client",
+                                "org.testcontainers..",
+                                "com.github.dockerjava.api.."))
+                        .and(DescribedPredicate.not(resideInAPackage("org.testcontainers.shaded.."))))
+                .check(CLASSES);
+        for (String library :
+                List.of("dev.rumor.testcontainers..", "org.testcontainers..", "com.github.dockerjava..")) {
+            onlyIn(library, module).check(CLASSES);
+        }
+    }
+
+    /// Later releases must keep each public class.
+    @Test
+    void theTestcontainersModuleHasTwoPublicClasses() {
+        assertThat(CLASSES.that(inModule("client/testcontainers").and(modifier(JavaModifier.PUBLIC))))
+                .extracting(JavaClass::getSimpleName)
+                .containsExactlyInAnyOrder("RumorContainer", "RumorCluster");
     }
 
     @ParameterizedTest
