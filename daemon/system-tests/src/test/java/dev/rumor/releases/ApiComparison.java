@@ -2,6 +2,8 @@ package dev.rumor.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.deploy.Checkout;
+import dev.rumor.node.Version;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -27,6 +29,9 @@ import javassist.CtClass;
 /// Checks that a program that uses the public Java API of an earlier release still links and compiles.
 final class ApiComparison {
 
+    static final Path TESTCONTAINERS_JAR =
+            Checkout.ROOT.resolve("client/testcontainers/target/rumor-testcontainers-" + Version.TEXT + ".jar");
+
     private ApiComparison() {}
 
     static void assertCompatibleWith(Release release) throws Exception {
@@ -36,18 +41,39 @@ final class ApiComparison {
                 .filteredOn(each -> each.getOldClass().isPresent())
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("dev.rumor.client.RumorClient", "dev.rumor.node.Rumor", "dev.rumor.metrics.NodeMetrics");
-        List<JApiClass> broken = types.stream()
-                .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
-                .toList();
-        assertThat(broken)
-                .withFailMessage(() -> "incompatible with " + release + ":\n" + describe(broken))
-                .isEmpty();
+        assertUnbroken(types, release.toString());
+        release.testcontainersJar().ifPresent(ApiComparison::assertTestcontainersCompatibleWith);
 
         // A record pattern names all components, so a new one breaks it even if the old constructor remains.
         Map<String, List<String>> released = recordComponents(release, types, JApiClass::getOldClass);
         assertThat(released).containsKey("dev.rumor.client.ReadEvent$Gap");
         assertThat(recordComponents(Release.CURRENT, types, JApiClass::getNewClass))
                 .containsAllEntriesOf(released);
+    }
+
+    /// This library is not a part of the program. Both versions get its dependencies from the tests, so the methods
+    /// that it inherits from Testcontainers are the same.
+    static void assertTestcontainersCompatibleWith(Path released) {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.setAccessModifier(AccessModifier.PROTECTED);
+        List<JApiClass> types = new JarArchiveComparator(options)
+                .compare(
+                        new JApiCmpArchive(released.toFile(), "released"),
+                        new JApiCmpArchive(TESTCONTAINERS_JAR.toFile(), "current"));
+        assertThat(types)
+                .filteredOn(each -> each.getOldClass().isPresent())
+                .extracting(JApiClass::getFullyQualifiedName)
+                .contains("dev.rumor.testcontainers.RumorContainer", "dev.rumor.testcontainers.RumorCluster");
+        assertUnbroken(types, released.toString());
+    }
+
+    private static void assertUnbroken(List<JApiClass> types, String release) {
+        List<JApiClass> broken = types.stream()
+                .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
+                .toList();
+        assertThat(broken)
+                .withFailMessage(() -> "incompatible with " + release + ":\n" + describe(broken))
+                .isEmpty();
     }
 
     private static Map<String, List<String>> recordComponents(

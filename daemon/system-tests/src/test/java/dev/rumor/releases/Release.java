@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,6 +68,13 @@ public record Release(String version, Path launcher, Path home) {
 
     boolean hasGrants() {
         return !List.of("0.2", "0.3", "0.4").contains(version);
+    }
+
+    /// The library `rumor-testcontainers` of an earlier release; empty before 0.6.
+    Optional<Path> testcontainersJar() {
+        return List.of("0.2", "0.3", "0.4", "0.5").contains(version)
+                ? Optional.empty()
+                : Optional.of(home.resolve("testcontainers.jar"));
     }
 
     /// @param directory the working directory, which also receives the output
