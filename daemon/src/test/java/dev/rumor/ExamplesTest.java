@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compiles the Java examples in the documentation and in the javadoc of public classes. [JavaProgramsTest]
-/// compiles and runs the complete programs.
+/// compiles and runs the complete programs, and `TestcontainersGuideIT` the examples that need Testcontainers.
 class ExamplesTest {
 
     /// The imports and variables that an example can use.
@@ -69,6 +69,7 @@ class ExamplesTest {
                 .map(source ->
                         DocumentationPage.parse(source, Checkout.read(source).replaceAll("(?m)^ */// ?|^.*", "")));
         return Stream.concat(DocumentationPage.all().stream(), javadoc)
+                .filter(page -> !page.name().equals("docs/guides/testcontainers.md"))
                 .flatMap(page -> page.blocks("java")
                         .filter(example -> !JavaProgramsTest.isProgram(example))
                         .map(example -> DynamicTest.dynamicTest(
