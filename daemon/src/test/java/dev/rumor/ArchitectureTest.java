@@ -411,7 +411,7 @@ class ArchitectureTest {
     void theTestcontainersModuleHasTwoPublicClasses() {
         assertThat(CLASSES.that(inModule("client/testcontainers").and(modifier(JavaModifier.PUBLIC))))
                 .extracting(JavaClass::getSimpleName)
-                .containsExactlyInAnyOrder("RumorContainer", "RumorCluster");
+                .containsExactlyInAnyOrder("RumorContainer", "RumorContainerCluster");
     }
 
     @ParameterizedTest

@@ -1,6 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.rumor.testcontainers.RumorCluster;
+import dev.rumor.testcontainers.RumorContainerCluster;
 import dev.rumor.testcontainers.RumorContainer;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.junit.jupiter.Container;
@@ -10,7 +10,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 class AnnotationsTest {
 
     @Container
-    static final RumorCluster CLUSTER = new RumorCluster(2);
+    static final RumorContainerCluster CLUSTER = new RumorContainerCluster(2);
 
     @Container
     final RumorContainer daemon = new RumorContainer();

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
-import dev.rumor.testcontainers.RumorCluster;
+import dev.rumor.testcontainers.RumorContainerCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

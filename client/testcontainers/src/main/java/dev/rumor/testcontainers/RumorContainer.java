@@ -104,7 +104,7 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
         return client;
     }
 
-    /// Sets the time limit for the start, for the requests of [#client], and for the methods of a [RumorCluster]. The
+    /// Sets the time limit for the start, for the requests of [#client], and for the methods of a cluster. The
     /// default is 2 minutes.
     @Override
     public RumorContainer withStartupTimeout(Duration startupTimeout) {

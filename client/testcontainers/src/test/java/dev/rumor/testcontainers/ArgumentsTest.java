@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The errors that need no Docker engine.
 class ArgumentsTest {
 
-    private final RumorCluster cluster = new RumorCluster(2);
+    private final RumorContainerCluster cluster = new RumorContainerCluster(2);
 
     @Test
     void theDefaultImageHasAVersion() {
@@ -33,7 +33,7 @@ class ArgumentsTest {
     @ValueSource(ints = {-1, 0, 65})
     void anInvalidSizeIsRefused(int size) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RumorCluster(size))
+                .isThrownBy(() -> new RumorContainerCluster(size))
                 .withMessage("a cluster must have 1 to 64 daemons, not " + size);
     }
 
@@ -55,7 +55,7 @@ class ArgumentsTest {
 
     @Test
     void aDaemonOfAnotherClusterIsRefused() {
-        RumorContainer other = new RumorCluster(1).daemon(1);
+        RumorContainer other = new RumorContainerCluster(1).daemon(1);
         String message = "n1 is not in this cluster; use daemon(number)";
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.partition(other))

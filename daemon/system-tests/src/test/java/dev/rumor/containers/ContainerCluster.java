@@ -7,7 +7,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.node.TestTimeout;
-import dev.rumor.testcontainers.RumorCluster;
+import dev.rumor.testcontainers.RumorContainerCluster;
 import dev.rumor.trial.BroadcastingClient;
 import dev.rumor.trial.ExpectedRecords;
 import dev.rumor.trial.NodeReader;
@@ -20,22 +20,22 @@ import java.util.stream.Stream;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.lifecycle.Startables;
 
-/// A [RumorCluster], and clients that broadcast through its daemons. The methods that wait for equal or
-/// committed records also check that no acknowledged record is missing.
+/// A [RumorContainerCluster], and clients that broadcast through its daemons. The methods that wait for
+/// equal or committed records also check that no acknowledged record is missing.
 final class ContainerCluster implements AutoCloseable {
 
     /// All containers together may get only one core, and the load must leave a part of it to a starting daemon.
     private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(80);
 
-    private final RumorCluster containers;
+    private final RumorContainerCluster containers;
     private final List<DaemonContainer> daemons = new ArrayList<>();
     private final List<BroadcastingClient> clients = new ArrayList<>();
     private final ExpectedRecords expectedRecords = new ExpectedRecords();
 
     /// @param started the number of daemons that start now; [#startRemainingDaemons] starts the others
     ContainerCluster(RumorImage image, int size, int started) {
-        containers =
-                new RumorCluster(image.name(), size).withEachDaemon(each -> each.withStartupTimeout(TestTimeout.LIMIT));
+        containers = new RumorContainerCluster(image.name(), size)
+                .withEachDaemon(each -> each.withStartupTimeout(TestTimeout.LIMIT));
         try {
             addDaemons(started);
             Startables.deepStart(containers.daemons().subList(0, started)).join();
@@ -47,7 +47,7 @@ final class ContainerCluster implements AutoCloseable {
     }
 
     /// Stops, starts and separates the daemons.
-    RumorCluster containers() {
+    RumorContainerCluster containers() {
         return containers;
     }
 

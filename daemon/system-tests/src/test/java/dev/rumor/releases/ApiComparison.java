@@ -63,7 +63,7 @@ final class ApiComparison {
         assertThat(types)
                 .filteredOn(each -> each.getOldClass().isPresent())
                 .extracting(JApiClass::getFullyQualifiedName)
-                .contains("dev.rumor.testcontainers.RumorContainer", "dev.rumor.testcontainers.RumorCluster");
+                .contains("dev.rumor.testcontainers.RumorContainer", "dev.rumor.testcontainers.RumorContainerCluster");
         assertUnbroken(types, released.toString());
     }
 

@@ -2,7 +2,7 @@ package dev.rumor.releases;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.testcontainers.RumorCluster;
+import dev.rumor.testcontainers.RumorContainerCluster;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class JavaApiIT {
         Path released = Files.copy(ApiComparison.TESTCONTAINERS_JAR, directory.resolve("released.jar"));
         ApiComparison.assertTestcontainersCompatibleWith(released);
 
-        CtClass cluster = new ClassPool(true).get(RumorCluster.class.getName());
+        CtClass cluster = new ClassPool(true).get(RumorContainerCluster.class.getName());
         cluster.addMethod(CtNewMethod.make("public void shuffle() {}", cluster));
         try (FileSystem jar = FileSystems.newFileSystem(released)) {
             Files.write(jar.getPath(cluster.getName().replace('.', '/') + ".class"), cluster.toBytecode());

@@ -20,7 +20,7 @@ import org.testcontainers.lifecycle.Startables;
 /// A cluster of the daemons `n1`, `n2` and so on, which a test can stop and separate.
 ///
 /// ```java
-/// try (RumorCluster cluster = new RumorCluster(3)) {
+/// try (RumorContainerCluster cluster = new RumorContainerCluster(3)) {
 ///     cluster.start();
 ///     cluster.partition(cluster.daemon(3));
 ///     cluster.daemon(3).client().set("flags/checkout", "on".getBytes(UTF_8));
@@ -31,7 +31,7 @@ import org.testcontainers.lifecycle.Startables;
 /// The methods that start, stop, separate or join daemons return when every running daemon is connected to exactly the
 /// running daemons of its group. Records and keys can arrive a moment later. These methods throw an
 /// [IllegalStateException] if this takes longer than [RumorContainer#withStartupTimeout] allows.
-public final class RumorCluster implements Startable {
+public final class RumorContainerCluster implements Startable {
 
     /// In a larger cluster, a daemon is not always connected to all others.
     private static final int MAX_SIZE = 64;
@@ -48,13 +48,13 @@ public final class RumorCluster implements Startable {
     /// Uses the image of [RumorContainer#RumorContainer()].
     ///
     /// @param size 1 to 64
-    public RumorCluster(int size) {
+    public RumorContainerCluster(int size) {
         this(RumorContainer.DEFAULT_IMAGE, size);
     }
 
     /// @param image see [RumorContainer#RumorContainer(String)]
     /// @param size 1 to 64
-    public RumorCluster(String image, int size) {
+    public RumorContainerCluster(String image, int size) {
         if (size < 1 || size > MAX_SIZE) {
             throw new IllegalArgumentException("a cluster must have 1 to " + MAX_SIZE + " daemons, not " + size);
         }
@@ -69,7 +69,7 @@ public final class RumorCluster implements Startable {
 
     /// Configures all daemons. Call it before [#start()]. After `withNetwork`, the other containers of that network
     /// reach the daemons as `n1:7400` and so on, also during a partition.
-    public RumorCluster withEachDaemon(Consumer<? super RumorContainer> configuration) {
+    public RumorContainerCluster withEachDaemon(Consumer<? super RumorContainer> configuration) {
         Objects.requireNonNull(configuration, "the configuration must not be null");
         if (isStarted()) {
             throw new IllegalStateException("the cluster is already started; configure its daemons before start()");
@@ -167,7 +167,7 @@ public final class RumorCluster implements Startable {
                 Collections.max(daemons.stream().map(RumorContainer::timeout).toList());
         Polling.await(timeout, () -> {
             List<RumorContainer> running =
-                    daemons.stream().filter(RumorCluster::canAnswer).toList();
+                    daemons.stream().filter(RumorContainerCluster::canAnswer).toList();
             return running.stream()
                     .flatMap(daemon -> findProblem(daemon, running).stream())
                     .findFirst();

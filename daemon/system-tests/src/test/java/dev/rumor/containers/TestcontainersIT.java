@@ -15,8 +15,8 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Subscription;
 import dev.rumor.node.TestTimeout;
-import dev.rumor.testcontainers.RumorCluster;
 import dev.rumor.testcontainers.RumorContainer;
+import dev.rumor.testcontainers.RumorContainerCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -30,12 +30,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @OneAtATime
 @Tag("containers")
-class RumorClusterIT {
+class TestcontainersIT {
 
     @Test
     void theGroupsOfAPartitionWorkAloneAndJoinAgain(RumorImage image) {
         List<String> networks = new ArrayList<>();
-        try (RumorCluster cluster = newCluster(image, 4)) {
+        try (RumorContainerCluster cluster = newCluster(image, 4)) {
             cluster.start();
             List<RumorClient> clients =
                     cluster.daemons().stream().map(RumorContainer::client).toList();
@@ -70,7 +70,7 @@ class RumorClusterIT {
     }
 
     /// Tries each address of n3 from the container of n1. The address of n2 shows that the command can succeed.
-    private static void assertOnlyItsGroupIsReachable(RumorCluster cluster) {
+    private static void assertOnlyItsGroupIsReachable(RumorContainerCluster cluster) {
         DaemonContainer n1 = new DaemonContainer("n1", cluster.daemon(1));
         String n2 = new DaemonContainer("n2", cluster.daemon(2))
                 .gossipNetworks()
@@ -92,7 +92,7 @@ class RumorClusterIT {
 
     @Test
     void aDaemonKeepsItsPortsOnTheLoopbackAddress(RumorImage image) {
-        try (RumorCluster cluster = newCluster(image, 1)) {
+        try (RumorContainerCluster cluster = newCluster(image, 1)) {
             cluster.start();
             RumorContainer daemon = cluster.daemon(1);
             Address address = daemon.address();
@@ -123,7 +123,7 @@ class RumorClusterIT {
 
     @Test
     void aFailedStartShowsTheLogAndRemovesEverything(RumorImage image) {
-        try (RumorCluster cluster = newCluster(image, 2)) {
+        try (RumorContainerCluster cluster = newCluster(image, 2)) {
             cluster.daemon(2).withEnv("RUMOR_RETAIN_BYTES", "plenty");
             String network = cluster.daemon(1).getNetwork().getId();
             assertThatThrownBy(cluster::start).rootCause().hasMessageContainingAll("n2 has exited", "plenty");
@@ -137,15 +137,16 @@ class RumorClusterIT {
     @Test
     void aMissingImageIsNotPulled() {
         String image = "rumor:" + UUID.randomUUID();
-        try (RumorCluster cluster = new RumorCluster(image, 2)) {
+        try (RumorContainerCluster cluster = new RumorContainerCluster(image, 2)) {
             assertThatThrownBy(cluster::start)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("run `docker build -t " + image + " .`");
         }
     }
 
-    private static RumorCluster newCluster(RumorImage image, int size) {
-        return new RumorCluster(image.name(), size).withEachDaemon(each -> each.withStartupTimeout(TestTimeout.LIMIT));
+    private static RumorContainerCluster newCluster(RumorImage image, int size) {
+        return new RumorContainerCluster(image.name(), size)
+                .withEachDaemon(each -> each.withStartupTimeout(TestTimeout.LIMIT));
     }
 
     private static void set(RumorClient client, String key) {
@@ -160,7 +161,7 @@ class RumorClusterIT {
         await().untilAsserted(() -> assertThat(keys(client)).containsExactly(expected));
     }
 
-    private static Stream<Integer> connections(RumorCluster cluster) {
+    private static Stream<Integer> connections(RumorContainerCluster cluster) {
         return cluster.daemons().stream().map(each -> each.client().status().connected());
     }
 
@@ -170,7 +171,7 @@ class RumorClusterIT {
                 .toList();
     }
 
-    private static List<String> networks(RumorCluster cluster) {
+    private static List<String> networks(RumorContainerCluster cluster) {
         return cluster.daemons().stream()
                 .flatMap(each -> each.getCurrentContainerInfo().getNetworkSettings().getNetworks().values().stream())
                 .map(ContainerNetwork::getNetworkID)
