@@ -79,11 +79,12 @@ final class Listener {
         }
     }
 
+    @SuppressWarnings("deprecation") // Netty 4.1 has only the old name of RCVBUF_ALLOCATOR
     private ServerBootstrap bootstrap(Consumer<Channel> accepted) {
         return new ServerBootstrap()
                 .group(channels.loop())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, acceptLimit())
+                .option(ChannelOption.RCVBUF_ALLOCATOR, acceptLimit())
                 .option(ChannelOption.AUTO_READ, false)
                 .childHandler(Channels.initializer(channel -> {
                     if (!channels.add(channel)) {

@@ -95,7 +95,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             pipeline.remove(this); // passes the first bytes to the next handler
             return;
         }
-        String preface = in.readString(Framing.PREFACE_BYTES, StandardCharsets.ISO_8859_1);
+        String preface = in.readSlice(Framing.PREFACE_BYTES).toString(StandardCharsets.ISO_8859_1);
         boolean isKnown = preface.equals(Framing.PEER_PREFACE) || preface.equals(Framing.CLIENT_PREFACE);
         Identity other = AuthenticationHandler.identity(context.channel());
         if (isKnown && other != null && other.isPeer() != preface.equals(Framing.PEER_PREFACE)) {

@@ -33,7 +33,6 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Stores records in a log on disk. [LogWriter] writes the records, [LogIndex] finds them, and
 /// [BackgroundReader] reads them if they are not in memory.
@@ -145,7 +144,11 @@ public final class DiskStore implements Store {
                     "unclean shutdown: recovered %,d records, discarded %,d bytes",
                     index.recordCount(),
                     recovery.discardedBytes());
-            log.atLevel(recovery.discardedBytes() > 0 ? Level.WARN : Level.INFO).log(summary);
+            if (recovery.discardedBytes() > 0) {
+                log.warn(summary);
+            } else {
+                log.info(summary);
+            }
         }
         for (Event.StoredLog each : started.logs()) {
             if (!each.damaged().isEmpty()) {

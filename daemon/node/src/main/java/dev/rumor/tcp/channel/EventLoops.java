@@ -3,21 +3,20 @@ package dev.rumor.tcp.channel;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.kqueue.KQueue;
-import io.netty.channel.kqueue.KQueueIoHandler;
+import io.netty.channel.kqueue.KQueueEventLoopGroup;
 import io.netty.channel.kqueue.KQueueServerSocketChannel;
 import io.netty.channel.kqueue.KQueueSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,11 +37,8 @@ public final class EventLoops {
     private static int users;
 
     public final Transport transport = Transport.best();
-    private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
-            THREADS, new DefaultThreadFactory("rumor-loop", true), transport.handlers());
-
-    private final EventLoopGroup clients =
-            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("rumor-clients", true), transport.handlers());
+    private final EventLoopGroup group = transport.newGroup(THREADS, new DefaultThreadFactory("rumor-loop", true));
+    private final EventLoopGroup clients = transport.newGroup(1, new DefaultThreadFactory("rumor-clients", true));
 
     private EventLoops() {
         LOG.debug("using {} for network I/O", transport);
@@ -85,12 +81,17 @@ public final class EventLoops {
             return KQueue.isAvailable() ? KQUEUE : NIO;
         }
 
-        IoHandlerFactory handlers() {
-            return switch (this) {
-                case EPOLL -> EpollIoHandler.newFactory();
-                case KQUEUE -> KQueueIoHandler.newFactory();
-                case NIO -> NioIoHandler.newFactory();
-            };
+        /// Netty 4.2 deprecates these classes, but their replacement does not exist in 4.1, which Spring Boot 3 uses.
+        /// A switch expression would refer to their common superclass in 4.2.
+        @SuppressWarnings("deprecation")
+        EventLoopGroup newGroup(int threads, ThreadFactory factory) {
+            if (this == EPOLL) {
+                return new EpollEventLoopGroup(threads, factory);
+            }
+            if (this == KQUEUE) {
+                return new KQueueEventLoopGroup(threads, factory);
+            }
+            return new NioEventLoopGroup(threads, factory);
         }
 
         public Class<? extends ServerChannel> serverChannel() {
