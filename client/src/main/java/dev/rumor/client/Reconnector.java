@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import dev.rumor.client.security.UnknownNodeException;
+import dev.rumor.client.wire.Library;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ final class Reconnector<R extends AutoCloseable> {
             ClientIdentity identity,
             Consumer<String> log,
             Function<Connection, R> start) {
+        Library.checkProtobuf();
         this.nodes = List.copyOf(Arguments.allRequired(nodes, "nodes"));
         this.options = Arguments.required(options, "connect");
         this.identity = identity;

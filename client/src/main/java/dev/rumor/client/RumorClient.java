@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -103,6 +104,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @param timeout see [ConnectOptions]
     /// @throws RumorException if the daemon cannot be reached
+    /// @throws IllegalStateException if the application has a version of protobuf that the client cannot use
     public static RumorClient connect(Address address, Duration timeout) {
         return connect(address, ConnectOptions.of(timeout));
     }
@@ -116,6 +118,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public static RumorClient connect(Address address, ConnectOptions options, ClientIdentity identity) {
         Arguments.required(address, "address");
         Arguments.required(options, "options");
+        Library.checkProtobuf();
         return new RumorClient(address, options, Arguments.required(identity, "identity"));
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.metrics;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.client.wire.Library;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
@@ -40,7 +41,7 @@ import java.util.function.Supplier;
 public final class NodeMetrics implements NodeObserver, MeterBinder {
 
     private final LongSupplier clock;
-    private final CompositeMeterRegistry registry = new CompositeMeterRegistry();
+    private final CompositeMeterRegistry registry = newRegistry();
     private final MeterFactory meters = new MeterFactory(registry);
     private final DropMetrics drops = new DropMetrics(meters);
     private final RecordMetrics records;
@@ -74,6 +75,14 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                 "",
                 "Keys that were set or deleted through this node, without internal entries.",
                 () -> keyWrites.getAsLong());
+    }
+
+    /// An application creates the metrics before it starts the node, which checks the other libraries.
+    private static CompositeMeterRegistry newRegistry() {
+        Library.checkProtobuf(); // the counters of frames use the generated classes
+        Library.find("io/micrometer/core/instrument/Meter", "micrometer-core")
+                .ifPresent(found -> found.requireAtLeast("1.5"));
+        return new CompositeMeterRegistry();
     }
 
     /// Adds all meters to a registry. Each node needs a separate registry. Call this method before the node

@@ -95,6 +95,7 @@ public final class Rumor implements AutoCloseable {
     /// Starts a node. You can broadcast immediately: the records wait in memory until the node is ready.
     ///
     /// @throws IOException if the node cannot use its address or its data directory; the message is for users
+    /// @throws IllegalStateException if the application has a library in a version that the node cannot use
     public static Rumor start(Config config) throws IOException {
         return new Rumor(StartedNode.start(requireNonNull(config, "config")));
     }
@@ -102,6 +103,7 @@ public final class Rumor implements AutoCloseable {
     /// Starts a node with an observer, for example [dev.rumor.metrics.NodeMetrics].
     ///
     /// @throws IOException if the node cannot use its address or its data directory; the message is for users
+    /// @throws IllegalStateException if the application has a library in a version that the node cannot use
     public static Rumor start(Config config, NodeObserver observer) throws IOException {
         return start(config, observer, settings -> settings);
     }

@@ -99,6 +99,7 @@ final class StartedNode {
 
     /// @param adjust changes settings of the core that [Config] does not have
     static StartedNode start(Config wanted, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
+        NodeLibraries.check(wanted);
         Config config =
                 MachineLimits.withLogForHeap(wanted, Runtime.getRuntime().maxMemory());
         if (config.dataDir().isEmpty()) {
