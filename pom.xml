@@ -79,6 +79,7 @@
     <fabric8.version>7.7.0</fabric8.version>
     <grpc.version>1.85.1</grpc.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-cloud-consul.version>5.1.0</spring-cloud-consul.version>
     <micronaut.version>4.10.8</micronaut.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -89,8 +90,20 @@
     <nullaway.version>0.14.3</nullaway.version>
     <license-plugin.version>2.7.0</license-plugin.version>
 
-    <!-- The oldest versions that applications can use with the client and the embedded node. -->
+    <!-- The oldest versions that applications can use. docs/reference/java.md lists them, and LibrariesIT runs them. -->
     <protobuf-oldest.version>3.25.0</protobuf-oldest.version>
+    <protobuf-4-oldest.version>4.27.4</protobuf-4-oldest.version>
+    <netty-oldest.version>4.1.70.Final</netty-oldest.version>
+    <jackson-oldest.version>3.0.0</jackson-oldest.version>
+    <micrometer-oldest.version>1.5.0</micrometer-oldest.version>
+    <slf4j-oldest.version>1.7.1</slf4j-oldest.version>
+    <sqlite-oldest.version>3.34.0</sqlite-oldest.version>
+    <bouncycastle-oldest.version>1.71</bouncycastle-oldest.version>
+    <snakeyaml-engine-oldest.version>2.5</snakeyaml-engine-oldest.version>
+    <!-- Versions that lack classes which Rumor needs. LibrariesIT expects a clear error for them. -->
+    <protobuf-refused.version>3.24.4</protobuf-refused.version>
+    <protobuf-4-refused.version>4.27.3</protobuf-4-refused.version>
+    <schema-refused.version>1.5.9</schema-refused.version>
 
     <!-- A regular expression for the modules of netty-all that the packages omit. -->
     <netty.unused>netty-.*(quic|haproxy|http3|marshalling|memcache|mqtt|protobuf|redis|smtp|socks|stomp|xml|proxy|ocsp|resolver-dns|rxtx|sctp|udt|io_uring).*</netty.unused>
@@ -837,6 +850,7 @@
       <modules>
         <module>compatibility/spring</module>
         <module>compatibility/micronaut</module>
+        <module>compatibility/libraries</module>
         <module>daemon/system-tests</module>
       </modules>
       <properties>

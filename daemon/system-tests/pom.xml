@@ -155,6 +155,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- The same for LibrariesIT. -->
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-oldest-libraries</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
