@@ -2,7 +2,7 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.acceptance.Program;
+import dev.rumor.acceptance.JavaOptions;
 import dev.rumor.node.Version;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,22 +160,8 @@ class DaemonIT {
     }
 
     private Process start(String... arguments) throws IOException {
-        List<String> command = Stream.concat(
-                        Stream.of(
-                                ProcessHandle.current().info().command().orElseThrow(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-XX:TieredStopAtLevel=1",
-                                "-Xbootclasspath/a:" + Program.bootClassPath(),
-                                "-XX:AOTCache=target/rumor.aot",
-                                "-XX:+UseCompactObjectHeaders",
-                                "-Xlog:aot=off",
-                                "-Djava.io.tmpdir=" + temporary,
-                                "-cp",
-                                "target/rumor.jar",
-                                "dev.rumor.Main"),
-                        Stream.of(arguments))
-                .toList();
+        List<String> command = JavaOptions.command(
+                List.of("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary), List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("XDG_STATE_HOME", state.toString());
         Process process = builder.start();

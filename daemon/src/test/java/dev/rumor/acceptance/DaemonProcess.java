@@ -130,9 +130,7 @@ public final class DaemonProcess implements AutoCloseable {
 
     public DaemonProcess start() {
         program = Program.startRumor(
-                directory,
-                Program.withCache("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=" + compilerLevel),
-                options);
+                directory, List.of("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=" + compilerLevel), options);
         return this;
     }
 

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests when `./rumor` starts a build, and which options it passes to Java. Scripts replace Maven and Java:
 /// `mvn` counts its calls, and `java` prints its arguments. The path of the checkout contains a space and a
@@ -135,7 +137,7 @@ class LauncherBuildIT {
 
     @Test
     void optionsOfTheUserReplaceOnlyConflictingDefaults() {
-        assertThat(javaArguments("", "daemon")).contains("-XX:MaxRAMPercentage=25 -Xms8m");
+        assertThat(javaArguments("", "daemon")).contains("-XX:MaxRAMPercentage=25 -XX:InitialRAMPercentage=0");
         assertThat(javaArguments("-Xmx4g", "daemon"))
                 .containsSubsequence("-XX:+ExitOnOutOfMemoryError", "-Xmx4g")
                 .endsWith("dev.rumor.Main daemon");
@@ -143,6 +145,33 @@ class LauncherBuildIT {
         assertThat(javaArguments("-Xlog:gc -XX:+UseZGC", "read"))
                 .contains("-Xlog:gc -XX:+UseZGC")
                 .doesNotContain("Serial");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"daemon", "apply"})
+    void onlyLinuxWithGlibcGetsTheOptionThatReturnsMemory(String command) throws IOException {
+        script("maven/uname", "echo Linux");
+        script("maven/getconf", "echo glibc 2.36");
+        assertThat(javaArguments("", command)).contains("-XX:TrimNativeHeapInterval");
+        script("maven/uname", "echo Darwin");
+        assertThat(javaArguments("", command)).doesNotContain("TrimNativeHeap");
+        script("maven/uname", "echo Linux");
+        script("maven/getconf", "exit 1");
+        assertThat(javaArguments("", command)).doesNotContain("TrimNativeHeap");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"daemon", "read"})
+    void thePrintedOptionsAreThoseOfTheCommand(String command) throws IOException {
+        List<String> printed;
+        try (Program program = rumor("-Xmx4g", "java-options", command)) {
+            assertThat(program.exitCode()).isZero();
+            printed = program.outputLines();
+        }
+        assertThat(builds()).isZero();
+        // The path of a checkout with a colon contains the number of the process.
+        assertThat(javaArguments("-Xmx4g", command).replaceAll("/proc/\\d+", ""))
+                .startsWith(String.join(" ", printed).replaceAll("/proc/\\d+", "") + " -cp ");
     }
 
     @Test

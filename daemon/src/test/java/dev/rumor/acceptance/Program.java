@@ -8,13 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A process that a test starts, usually the built program. Its output is written to files. It ends at [#close],
@@ -72,33 +70,16 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /// Starts `rumor` without the launcher.
+    /// Starts `rumor` without the launcher, which would build it again if a source has changed.
     ///
     /// @param directory for its output
     static Program startRumor(Path directory, List<String> jvmOptions, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:-UsePerfData", "-Dstdout.encoding=UTF-8"));
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", HOME + "/target/rumor.jar", "dev.rumor.Main"));
-        command.addAll(arguments);
-        return new Program(new ProcessBuilder(command), directory);
+        return new Program(new ProcessBuilder(JavaOptions.command(jvmOptions, arguments)), directory);
     }
 
     /// Starts a short-lived command such as `broadcast` or `read`.
     static Program startCommand(Path directory, String... arguments) {
-        return startRumor(directory, withCache("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), List.of(arguments));
-    }
-
-    /// Adds the options of the JVM for the start-up cache, which saves half of the CPU time of a start.
-    static List<String> withCache(String... jvmOptions) {
-        List<String> options = new ArrayList<>(List.of(jvmOptions));
-        options.add("-Xbootclasspath/a:" + bootClassPath());
-        options.add("-XX:AOTCache=" + HOME.resolve("target/rumor.aot"));
-        options.add("-XX:+UseCompactObjectHeaders");
-        options.add("-Xlog:aot=off");
-        return options;
+        return startRumor(directory, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), List.of(arguments));
     }
 
     /// Starts an executable file. Its output is written to the same directory.
@@ -192,19 +173,6 @@ public final class Program implements AutoCloseable {
 
     public long pid() {
         return process.pid();
-    }
-
-    /// The jars that the launcher adds to the boot class path, in its order. The JVM uses a start-up cache only
-    /// with the same path.
-    public static String bootClassPath() {
-        try (Stream<Path> jars = Files.list(HOME.resolve("target/lib"))) {
-            return jars.filter(each -> each.getFileName().toString().matches("(picocli-|bc).*"))
-                    .map(Path::toString)
-                    .sorted(Comparator.reverseOrder())
-                    .collect(Collectors.joining(":"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static List<String> lines(Path file) {
