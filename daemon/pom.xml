@@ -235,7 +235,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- For the packages. The jar of protobuf contains its licence only as a comment in .proto files. -->
+            <!-- For the packages. -->
             <id>licenses</id>
             <phase>package</phase>
             <goals>
@@ -244,7 +244,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>${project.groupId}</excludeGroupIds>
-              <includes>**/*LICENSE*,**/*NOTICE*,META-INF/license*/**,google/protobuf/empty.proto</includes>
+              <includes>**/*LICENSE*,**/*NOTICE*,META-INF/license*/**</includes>
               <excludes>**/*.class</excludes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>
@@ -302,7 +302,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:unless="ant:unless">
                 <!-- The libraries of SQLite, so that a start needs no temporary directory. Rumor does not run on Windows,
                      and Java 25 does not run on 32-bit x86. -->
                 <unzip src="${project.build.directory}/lib/sqlite-jdbc-${sqlite.version}.jar"
@@ -316,7 +316,9 @@
                   <patternset includes="META-INF/native/*.so"/>
                   <flattenmapper/>
                 </unzip>
-                <exec executable="sh" failonerror="false" failifexecutionfails="false" timeout="600000">
+                <!-- The image has its own cache. -->
+                <exec executable="sh" failonerror="false" failifexecutionfails="false" timeout="600000"
+                      unless:set="image.only">
                   <arg file="../rumor"/>
                   <arg value="create-caches"/>
                 </exec>

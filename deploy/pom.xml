@@ -192,8 +192,6 @@
                 <argument>--add-modules</argument>
                 <argument>${runtime.modules}</argument>
                 <argument>--compress=zip-6</argument>
-                <!-- The start-up cache repeats these classes, so their line numbers would count twice. -->
-                <argument>--strip-java-debug-attributes</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>
               </arguments>
@@ -223,7 +221,6 @@
                 <argument>rumor.jar</argument>
                 <argument>--main-class</argument>
                 <argument>dev.rumor.Main</argument>
-                <argument>@${project.basedir}/image/java-options</argument>
               </arguments>
             </configuration>
           </execution>
@@ -292,32 +289,21 @@
               <target>
                 <copy todir="${portable}">
                   <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar native/** licenses/THIRD-PARTY.txt"
-                           excludes="lib/sqlite-jdbc-*.jar lib/preact-*.jar lib/bcprov-*.jar">
+                           excludes="lib/sqlite-jdbc-*.jar">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
                 </copy>
-                <!-- Without its libraries, which are in the directory `native`. Entries for directories would have the
-                     time of the build. -->
+                <!-- The only jar that changes: the directory `native` has its native code for each platform. Entries
+                     for directories would have the time of the build. -->
                 <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
                   <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
                 </zip>
-                <!-- Rumor uses Bouncy Castle only for Curve25519 and to encode certificates, not its JCA provider. -->
-                <zip destfile="${portable}/lib/bcprov-jdk18on-${bouncycastle.version}.jar" filesonly="true">
-                  <zipfileset src="../daemon/target/lib/bcprov-jdk18on-${bouncycastle.version}.jar"
-                              excludes="**/jcajce/provider/** **/jce/provider/** **/pqc/** **/crypto/engines/**"/>
-                </zip>
-                <!-- The dashboard serves only two modules, and the image has a size limit. -->
-                <zip destfile="${portable}/lib/preact-${preact.version}.jar" filesonly="true">
-                  <zipfileset src="../daemon/target/lib/preact-${preact.version}.jar"
-                              includes="META-INF/maven/** **/LICENSE **/preact.module.js **/hooks.module.js"/>
-                </zip>
                 <copy todir="${portable}/licenses" includeemptydirs="false">
-                  <fileset dir="../daemon/target/licenses" excludes="**/*.proto">
+                  <fileset dir="../daemon/target/licenses">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
                   <regexpmapper from="^([^/]+)-jar/(META-INF/(maven/[^/]+/[^/]+/)?)?(.+)$$" to="\1/\4"/>
                 </copy>
-                <copy file="licenses/sqlite.txt" tofile="${portable}/licenses/sqlite-jdbc/NOTICE"/>
                 <!-- Netty includes its notices only in the jars for QUIC. -->
                 <copy todir="${portable}/licenses/netty">
                   <fileset dir="../daemon/target/licenses/netty-codec-native-quic-linux-x86_64-jar/META-INF"/>
@@ -326,35 +312,8 @@
                 <copy file="../LICENSE" tofile="${portable}/licenses/Apache-2.0.txt"/>
                 <copy file="${project.build.directory}/texts/META-INF/licenses/epl_only_v2/license.txt"
                       tofile="${portable}/licenses/EPL-2.0.txt"/>
-                <copy file="../daemon/target/licenses/protobuf-java-jar/google/protobuf/empty.proto"
-                      tofile="${portable}/licenses/protobuf-java/LICENSE">
-                  <filterchain>
-                    <tokenfilter>
-                      <filetokenizer/>
-                      <replaceregex pattern="\nsyntax.*|^// ?" replace="" flags="gms"/>
-                    </tokenfilter>
-                  </filterchain>
-                </copy>
-                <!-- RE2/J and Pebble have the same terms, with other copyright notices. -->
-                <copy file="${portable}/licenses/protobuf-java/LICENSE" tofile="${portable}/licenses/re2j/LICENSE">
-                  <filterchain>
-                    <tokenfilter>
-                      <filetokenizer/>
-                      <replaceregex pattern="^.*?(?=\s+Redistribution and use)" flags="s"
-                                    replace="Copyright (c) 2009 The Go Authors. All rights reserved."/>
-                    </tokenfilter>
-                  </filterchain>
-                </copy>
-                <copy file="${portable}/licenses/protobuf-java/LICENSE" tofile="${portable}/licenses/pebble/LICENSE"
-                      encoding="UTF-8">
-                  <filterchain>
-                    <tokenfilter>
-                      <filetokenizer/>
-                      <replaceregex pattern="^.*?(?=\s+Redistribution and use)" flags="s"
-                                    replace="Copyright (c) 2013, Mitchell Bösecke. All rights reserved."/>
-                      <replacestring from="Google Inc." to="the copyright holder"/>
-                    </tokenfilter>
-                  </filterchain>
+                <copy todir="${portable}/licenses">
+                  <fileset dir="licenses"/>
                 </copy>
                 <copy todir="${program}">
                   <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-*.jar native/**"/>
@@ -435,6 +394,47 @@
           <type>pom</type>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- The Dockerfile needs only the files in target/image. -->
+      <id>image-only</id>
+      <activation>
+        <property>
+          <name>image.only</name>
+        </property>
+      </activation>
+      <properties>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <jdeb.skip>true</jdeb.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>docker</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>caches</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>release</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>on-arm64</id>

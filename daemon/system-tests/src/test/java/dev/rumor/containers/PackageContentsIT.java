@@ -7,13 +7,18 @@ import dev.rumor.deploy.Checkout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,47 @@ class PackageContentsIT {
     }
 
     @Test
+    void thePackagesHaveTheLibrariesThatTheTestsUse(RumorImage built) throws IOException {
+        Path tested = Checkout.ROOT.resolve("daemon/target/lib");
+        for (String each : List.of("portable/lib", "program/lib", "image/rumor/lib/app/lib")) {
+            try (Stream<Path> jars = Files.list(PORTABLE.resolveSibling(each))) {
+                assertThat(jars).isNotEmpty().allSatisfy(jar -> {
+                    Path original = tested.resolve(jar.getFileName());
+                    if (jar.getFileName().toString().startsWith("sqlite-jdbc-")) {
+                        assertThat(filesWithoutNativeCode(jar)).isEqualTo(filesWithoutNativeCode(original));
+                    } else {
+                        assertThat(jar).hasSameBinaryContentAs(original);
+                    }
+                });
+            }
+        }
+    }
+
+    private static Map<String, Long> filesWithoutNativeCode(Path jar) throws IOException {
+        try (JarFile file = new JarFile(jar.toFile())) {
+            return file.stream()
+                    .filter(entry -> !entry.isDirectory() && !entry.getName().startsWith("org/sqlite/native/"))
+                    .collect(Collectors.toMap(JarEntry::getName, JarEntry::getCrc));
+        }
+    }
+
+    @Test
+    void thePackagesHaveTheJavaThatTheTestsUse(RumorImage built) throws IOException {
+        Path jdk = Path.of(System.getProperty("java.home"));
+        Path runtime = PORTABLE.resolveSibling("image/rumor/lib/runtime");
+        assertThat(Files.mismatch(runtime.resolve("lib/server/libjvm.so"), jdk.resolve("lib/server/libjvm.so")))
+                .isEqualTo(-1);
+        URI modules = URI.create("jrt:/");
+        try (FileSystem shipped = FileSystems.newFileSystem(modules, Map.of("java.home", runtime.toString()))) {
+            String thread = "/modules/java.base/java/lang/Thread.class";
+            assertThat(Files.readAllBytes(shipped.getPath(thread)))
+                    .as("a class with its line numbers")
+                    .isEqualTo(Files.readAllBytes(
+                            FileSystems.getFileSystem(modules).getPath(thread)));
+        }
+    }
+
+    @Test
     void eachLibraryIsListedAndHasTheTextOfItsLicence(RumorImage built) throws IOException {
         Path licenses = PORTABLE.resolve("licenses");
         List<String> listed = Files.readAllLines(licenses.resolve("THIRD-PARTY.txt"));
@@ -75,7 +121,9 @@ class PackageContentsIT {
         assertThat(licenses.resolve("Apache-2.0.txt")).content().contains("Apache License");
         assertThat(licenses.resolve("EPL-2.0.txt")).content().contains("Eclipse Public License - v 2.0");
         assertThat(licenses.resolve("protobuf-java/LICENSE")).content().contains("Copyright", "Redistribution");
-        assertThat(licenses.resolve("pebble/LICENSE")).content().contains("Mitchell", "Redistribution");
+        assertThat(licenses.resolve("pebble/LICENSE"))
+                .content()
+                .contains("the Twig Team", "Mitchell", "Redistribution");
         assertThat(licenses.resolve("re2j/LICENSE")).content().contains("The Go Authors", "Redistribution");
     }
 

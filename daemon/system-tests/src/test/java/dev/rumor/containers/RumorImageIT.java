@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
+import dev.rumor.acceptance.JavaOptions;
+import dev.rumor.deploy.Checkout;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -19,10 +22,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("containers")
 class RumorImageIT {
 
-    private static final long MAX_BYTES = 150_000_000;
+    static final long MAX_BYTES = 200_000_000;
 
     @Test
-    void isSmallerThan150Megabytes(RumorImage image) {
+    void isSmallerThan200Megabytes(RumorImage image) {
         long size = Long.parseLong(image.inspect("{{.Size}}"));
         System.out.printf("the image has %d MB%n", size / 1_000_000);
         assertThat(size).isBetween(1L, MAX_BYTES);
@@ -50,6 +53,29 @@ class RumorImageIT {
                 .contains(
                         "dev.rumor.Main source: shared objects file",
                         "org.sqlite.core.NativeDB source: shared objects file");
+    }
+
+    @Test
+    void hasTheJavaOptionsOfTheLauncher(RumorImage image) throws IOException {
+        String home = Checkout.ROOT.toRealPath().resolve("daemon/target").toString();
+        List<String> expected = JavaOptions.of("daemon").stream()
+                .filter(option -> !option.startsWith("-Drumor.launcher="))
+                .map(option -> "java-options=" + option.replace(home, "$APPDIR"))
+                .toList();
+        assertThat(expected).contains("java-options=-XX:TrimNativeHeapInterval=5000");
+        assertThat(Checkout.read("deploy/target/image/rumor/lib/app/rumor.cfg").lines())
+                .containsAll(expected);
+        String trim = Checkout.read("rumor").replaceFirst("(?s).*MALLOC_TRIM_THRESHOLD_:-(\\d+).*", "$1");
+        assertThat(image.inspect("{{.Config.Env}}")).contains("MALLOC_TRIM_THRESHOLD_=" + trim);
+    }
+
+    @Test
+    void theHeapFollowsTheContainerUnlessTheUserSetsIt(RumorImage image) {
+        String print = "JAVA_TOOL_OPTIONS=-Xlog:gc+init ";
+        assertThat(run("--memory=1000m", "--env", print, image.name(), "version"))
+                .contains("Heap Initial Capacity: 8M", "Heap Max Capacity: 600M");
+        assertThat(run("--env", print + "-Xms64m -Xmx128m", image.name(), "version"))
+                .contains("Heap Initial Capacity: 64M", "Heap Max Capacity: 128M");
     }
 
     @Test
