@@ -1,30 +1,37 @@
-# Five daemons and a Prometheus that watches them; with `--profile grafana`, dashboards; with `--profile discovery`, the
-# Consul API, DNS, and an application behind Traefik. For docker-compose 1.29 and later, and for `docker compose`.
+# Any number of daemons, and a Prometheus that watches them; with `--profile grafana`, dashboards; with
+# `--profile discovery`, the Consul API, DNS, and an application behind Traefik. For Compose 1.29 and later.
 #
-#   docker-compose -f deploy/compose.yaml up --detach
-#   docker-compose -f deploy/compose.yaml up --detach --scale rumor=25
-#   docker-compose -f deploy/compose.yaml run --rm admin access list
-#   docker-compose -f deploy/compose.yaml down --volumes
+#   docker compose -f deploy/compose.yaml up --detach --scale rumor=25
 #
+# `down` abandons the data of these daemons, and a restart of Docker leaves them stopped. ../compose.yaml keeps both.
 # docs/guides/docker.md lists the variables for images and ports.
+
+x-init: &init
+  image: ${RUMOR_IMAGE:-rumor}
+  # Only the service `init` builds or pulls this image.
+  pull_policy: never
+  environment: &credentials
+    RUMOR_SECRET_FILE: /credentials/cluster.secret
+    RUMOR_ACCESS_FILE: /credentials/access
+  network_mode: none
+  healthcheck:
+    disable: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
 
 services:
   # Creates the secret, the access file and the token for Prometheus at the first start.
-  init: &init
-    image: ${RUMOR_IMAGE:-rumor}
+  init:
+    <<: *init
+    build:
+      context: ..
+      args: [BUILD_IMAGE]
+    pull_policy: if_not_present
     # Without any right `discover`, Prometheus would log an error whenever it asks for services.
     command: init /credentials --metrics-token /data/metrics.token --as prometheus --allow 'discover prometheus'
-    environment: &credentials
-      RUMOR_SECRET_FILE: /credentials/cluster.secret
-      RUMOR_ACCESS_FILE: /credentials/access
     volumes:
       - credentials:/credentials
       - metrics-token:/data
-    network_mode: none
-    healthcheck:
-      disable: true
-    cap_drop: [ALL]
-    security_opt: ["no-new-privileges:true"]
 
   # No daemon mounts the volume of the admin token, so no member can grant access.
   init-admin:
@@ -39,6 +46,7 @@ services:
   admin:
     profiles: [admin]
     image: ${RUMOR_IMAGE:-rumor}
+    pull_policy: never
     command: access list
     environment:
       RUMOR_NODE: rumor
@@ -51,6 +59,7 @@ services:
 
   rumor: &daemon
     image: ${RUMOR_IMAGE:-rumor}
+    pull_policy: never
     # The name `rumor` resolves to the addresses of all daemons.
     command: daemon --seeds rumor:7400
     environment: *credentials
@@ -69,7 +78,7 @@ services:
       resources:
         limits:
           memory: 1G
-    # Who left for good ends with 0, and is not started again.
+    # After `rumor leave`, a daemon exits with 0 and must not start again.
     restart: on-failure
     # The default of 10 seconds can be too short to save many keys.
     stop_grace_period: 60s

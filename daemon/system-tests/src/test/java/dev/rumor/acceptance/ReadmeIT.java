@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A new user types every command of the README, so this test also runs the `sh` blocks, except the build.
-/// `ComposeIT` covers the compose cluster, on free ports.
+/// `SourceBuildIT` runs the commands of Compose, on free ports.
 @Tag("processes")
 class ReadmeIT {
 
@@ -33,7 +33,7 @@ class ReadmeIT {
                 } else {
                     block.text()
                             .lines()
-                            .filter(line -> !line.matches("(mvn|docker-compose) .*"))
+                            .filter(line -> !line.matches("(mvn|docker compose) .*"))
                             .forEach(terminals::runOnce);
                 }
             }

@@ -1,49 +1,52 @@
 package dev.rumor.containers;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.rumor.deploy.Checkout;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Runs `deploy/compose.yaml` as a separate project with the image of this build, and on free ports.
-/// Closing removes the containers and their volumes.
+/// Runs a Compose file as a separate project, and on free ports. Closing removes the containers and their volumes.
 final class Compose implements AutoCloseable {
 
-    private final List<String> command;
-    private final Map<String, String> environment;
+    static final List<String> VERSION_1 = List.of("docker-compose");
+    static final List<String> VERSION_2 = List.of("docker", "compose");
+    static final Path SCALABLE = Checkout.ROOT.resolve("deploy/compose.yaml");
 
-    private Compose(List<String> command, RumorImage image) {
-        this.command = command;
-        this.environment = Map.of(
-                "COMPOSE_PROJECT_NAME",
-                "rumor-it-" + ProcessHandle.current().pid(),
-                "RUMOR_IMAGE",
-                image.name(),
-                "PROMETHEUS_PORT",
-                "0",
-                "TRAEFIK_PORT",
-                "0",
-                "CONSUL_PORT",
-                "0",
-                "DNS_PORT",
-                "0",
-                "DNS_NETWORK",
-                "198.19." + ProcessHandle.current().pid() % 256);
+    private final List<String> command;
+    private final Path file;
+    private final Map<String, String> environment = new HashMap<>();
+
+    Compose(List<String> program, Path file, String image) {
+        requireInstalled(program);
+        this.command = program;
+        this.file = file;
+        long process = ProcessHandle.current().pid();
+        environment.put("COMPOSE_PROJECT_NAME", "rumor-it-" + process);
+        environment.put("RUMOR_IMAGE", image);
+        environment.put("DNS_NETWORK", "198.19." + process % 256);
+        List.of("PROMETHEUS_PORT", "TRAEFIK_PORT", "CONSUL_PORT", "DNS_PORT")
+                .forEach(port -> environment.put(port, "0"));
     }
 
-    /// Uses `docker-compose` if `docker` has no `compose` command.
+    Compose with(String variable, String value) {
+        environment.put(variable, value);
+        return this;
+    }
+
+    /// Starts `deploy/compose.yaml` with the image of this build.
     static Compose up(RumorImage image) {
-        return up(new Compose(command(), image), "up", "--detach");
+        return up(new Compose(VERSION_2, SCALABLE, image.name()), "up", "--detach");
     }
 
     /// Starts only one daemon of the service `rumor`, to save time.
     static Compose upWithProfile(RumorImage image, String profile) {
-        List<String> command = Stream.concat(command().stream(), Stream.of("--profile", profile))
-                .toList();
-        return up(new Compose(command, image), "up", "--detach", "--scale", "rumor=1");
+        Compose compose = new Compose(VERSION_2, SCALABLE, image.name()).with("COMPOSE_PROFILES", profile);
+        return up(compose, "up", "--detach", "--scale", "rumor=1");
     }
 
     private static Compose up(Compose compose, String... arguments) {
@@ -56,34 +59,29 @@ final class Compose implements AutoCloseable {
         }
     }
 
-    private static List<String> command() {
-        Optional<List<String>> available = Stream.of(List.of("docker", "compose"), List.of("docker-compose"))
-                .filter(Compose::isAvailable)
-                .findFirst();
-        if (!Docker.REQUIRED) {
-            assumeThat(available)
-                    .as("docker-compose is not installed: compose.yaml is not tested")
-                    .isPresent();
-        }
-        return available.orElseThrow(
-                () -> new IllegalStateException("REQUIRE_DOCKER is true, but docker-compose is not installed"));
-    }
-
-    private static boolean isAvailable(List<String> command) {
+    private static void requireInstalled(List<String> program) {
         try {
-            Docker.execute(Stream.concat(command.stream(), Stream.of("version")).toList(), Map.of());
-            return true;
+            Docker.execute(Stream.concat(program.stream(), Stream.of("version")).toList(), Map.of());
         } catch (Docker.CommandFailedException | UncheckedIOException missing) {
-            return false;
+            if (Docker.REQUIRED) {
+                throw missing;
+            }
+            abort(String.join(" ", program) + " is not installed");
         }
     }
 
     String run(String... arguments) {
         return Docker.execute(
-                Stream.of(command, List.of("-f", "deploy/compose.yaml"), List.of(arguments))
+                Stream.of(command, List.of("-f", file.toString()), List.of(arguments))
                         .flatMap(List::stream)
                         .toList(),
                 environment);
+    }
+
+    /// Runs a line as a user types it in the directory of the file.
+    String type(String line) {
+        return Docker.execute(
+                List.of("sh", "-ec", "cd \"$0\"; " + line, file.getParent().toString()), environment);
     }
 
     /// The address of a container port on this host.

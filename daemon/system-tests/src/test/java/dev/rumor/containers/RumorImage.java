@@ -17,6 +17,10 @@ record RumorImage(String name) {
     static final String DEBIAN =
             Optional.ofNullable(System.getenv("DEBIAN_IMAGE")).orElse("debian:stable-slim");
 
+    /// Debian or Ubuntu with a JDK 25 and Maven, as the Dockerfile needs it.
+    static final String MAVEN =
+            Optional.ofNullable(System.getenv("BUILD_IMAGE")).orElse("maven:3.9-eclipse-temurin-25-noble");
+
     private static RumorImage shared;
 
     private static synchronized RumorImage shared() {

@@ -49,7 +49,7 @@ public record Release(String version, Path launcher, Path home) {
     }
 
     /// The newest earlier release. The others need not be built.
-    static Release last() {
+    public static Release last() {
         return of(versions().getLast());
     }
 
