@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /// A second Docker engine that a test can restart. It has its own network namespace, so it does not change the bridges
-/// and packet filters of the machine. It needs Linux, `dockerd`, and root or sudo without a password.
+/// and packet filters of the machine. It needs Linux, `dockerd`, `ip`, and root or sudo without a password.
 final class PrivateEngine implements AutoCloseable {
 
     private static final String START = """
             cd "$0"
             echo '{}' >daemon.json
-            exec unshare --net --mount dockerd --config-file "$0/daemon.json" --host "unix://$0/socket" \
+            exec unshare --net --mount sh -ec 'ip link set lo up; exec "$@"' engine \
+                dockerd --config-file "$0/daemon.json" --host "unix://$0/socket" \
                 --pidfile "$0/pid" --data-root "$0/data" --exec-root "$0/run" \
                 --containerd-namespace "${0##*/}" --containerd-plugins-namespace "${0##*/}.plugins" >>log 2>&1
             """;
@@ -27,7 +28,7 @@ final class PrivateEngine implements AutoCloseable {
 
     PrivateEngine() throws IOException {
         try {
-            Docker.execute(asRoot("command -v dockerd && unshare --net true", "check"), Map.of());
+            Docker.execute(asRoot("command -v dockerd && unshare --net ip link", "check"), Map.of());
         } catch (RuntimeException unavailable) {
             if (Docker.REQUIRED) {
                 throw unavailable;
