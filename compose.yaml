@@ -1,6 +1,6 @@
 # Five daemons that keep their data through `down` and through a restart of Docker, and a Prometheus that watches them.
 #
-#   docker compose up --build --detach
+#   docker compose up --build --wait
 #   docker compose exec n1 rumor broadcast hello
 #   docker compose exec n4 rumor read
 #

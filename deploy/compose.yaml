@@ -1,7 +1,7 @@
 # Any number of daemons, and a Prometheus that watches them; with `--profile grafana`, dashboards; with
 # `--profile discovery`, the Consul API, DNS, and an application behind Traefik. For Compose 1.29 and later.
 #
-#   docker compose -f deploy/compose.yaml up --detach --scale rumor=25
+#   docker compose -f deploy/compose.yaml up --build --detach --scale rumor=25
 #
 # `down` abandons the data of these daemons, and a restart of Docker leaves them stopped. ../compose.yaml keeps both.
 # docs/guides/docker.md lists the variables for images and ports.
@@ -25,7 +25,9 @@ services:
     <<: *init
     build:
       context: ..
-      args: [BUILD_IMAGE]
+      # Repeats the default of the Dockerfile, because Compose 1 would pass an empty value.
+      args:
+        BUILD_IMAGE: ${BUILD_IMAGE:-maven:3.9-eclipse-temurin-25-noble}
     pull_policy: if_not_present
     # Without any right `discover`, Prometheus would log an error whenever it asks for services.
     command: init /credentials --metrics-token /data/metrics.token --as prometheus --allow 'discover prometheus'

@@ -75,7 +75,7 @@ class SourceBuildIT {
                 .doesNotContain("opt/java", "bin/sh");
     }
 
-    /// The stage that follows is offline, so it cannot download anything.
+    /// `DockerfileTest` checks that the next stage is offline.
     @Test
     void aChangeOfTheSourcesKeepsTheDependencies() throws IOException {
         Path clone = archive("second clone");
@@ -84,10 +84,6 @@ class SourceBuildIT {
         Files.writeString(main.resolve("Main.java"), "// changed\n", StandardOpenOption.APPEND);
         Files.writeString(Files.createDirectory(main.resolve("added")).resolve("Added.java"), "class Added {}\n");
         assertThat(dependencies(clone)).isEqualTo(before);
-        assertThat(clone.resolve("Dockerfile"))
-                .content()
-                .containsPattern("FROM dependencies AS build")
-                .doesNotContainPattern("(?s)AS build\n.*\\$BUILD(?! --offline)");
     }
 
     /// Returns the layers of this stage.
