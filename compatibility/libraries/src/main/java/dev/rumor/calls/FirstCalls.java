@@ -8,11 +8,15 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.Subscription;
+import dev.rumor.client.Wait;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -29,7 +33,7 @@ public final class FirstCalls {
         for (String name : arguments) {
             try (AutoCloseable _ = call(name).call()) {
                 report(name, "works");
-            } catch (IllegalStateException refused) {
+            } catch (IllegalStateException | RumorException refused) {
                 report(name, String.valueOf(refused.getMessage()));
             }
         }
@@ -48,8 +52,17 @@ public final class FirstCalls {
             case "node" -> () -> Rumor.start(config("secret-file", "secret"));
             case "ephemeral" -> () -> Rumor.start(Config.of(Map.of("listen", "127.0.0.1:0", "ephemeral", "true")));
             case "metrics" -> () -> Rumor.start(config("name", "n1"), new NodeMetrics());
+            case "schema" -> FirstCalls::setSchema;
             default -> throw new IllegalArgumentException("unknown call " + name);
         };
+    }
+
+    private static AutoCloseable setSchema() throws IOException {
+        try (Rumor node = Rumor.start(Config.of(Map.of("listen", "127.0.0.1:0", "ephemeral", "true")));
+                RumorClient client = RumorClient.connect(node.address(), TIMEOUT)) {
+            client.setSchema(SchemaRule.ofJsonSchema("db.*", "{\"type\": \"object\"}"), "", Wait.local());
+            return () -> {};
+        }
     }
 
     private static Config config(String setting, String value) {

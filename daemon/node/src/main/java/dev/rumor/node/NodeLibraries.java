@@ -1,43 +1,78 @@
 package dev.rumor.node;
 
 import dev.rumor.client.wire.Library;
+import dev.rumor.schema.ValidationLibraries;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
-/// Checks the versions that an application has chosen for the libraries of its embedded node. A node would otherwise
-/// join its cluster, and fail only at its first health check or its first value with a schema.
+/// Checks the versions that an application has chosen for the libraries of its embedded node. A version with which the
+/// node cannot start is refused. One that breaks only a feature causes a warning, because the application may not use
+/// it.
 @NullMarked
 final class NodeLibraries {
 
     private NodeLibraries() {}
 
-    /// @throws IllegalStateException if a node with this configuration cannot work with a library
+    /// @throws IllegalStateException if a node with this configuration cannot start with a library
     static void check(Config config) {
         Library.checkProtobuf();
-        checkNetty();
-        checkValidation();
-        if (config.dataDir().isPresent()) {
-            // Older versions cannot check a single table for damage.
-            Library.find("org/sqlite/JDBC", "sqlite-jdbc").ifPresent(found -> found.requireAtLeast("3.34"));
+        List<Library> transport = nettyTransport();
+        checkNetty(transport);
+        Runnable allOfNetty = () -> checkNetty(
+                Stream.concat(transport.stream(), nettyCodecs().stream()).toList());
+        // Netty 4.2 can run most codecs of 4.1, but not the reverse.
+        if (transport.stream().anyMatch(each -> each.isBefore("4.2"))) {
+            allOfNetty.run();
+        } else {
+            warnIfFails(config, "TLS and health checks can fail", allOfNetty);
         }
-        if (config.isSecured()) {
+        warnIfFails(config, "rules for values can fail", ValidationLibraries::check);
+        if (config.dataDir().isPresent()) {
+            warnIfFails(config, "the check of damaged keys can fail", NodeLibraries::checkSqlite);
+        }
+        // With a secret, the node signs its own certificate.
+        if (config.find(NodeSettings.SECRET_FILE).isPresent()) {
             checkBouncyCastle();
+        } else if (config.isSecured()) {
+            warnIfFails(config, "TLS can fail", NodeLibraries::checkBouncyCastle);
         }
     }
 
-    private static void checkNetty() {
-        List<Library> modules = Stream.of(
+    private static void warnIfFails(Config config, String consequence, Runnable check) {
+        try {
+            check.run();
+        } catch (IllegalStateException unfit) {
+            LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, unfit.getMessage());
+        }
+    }
+
+    private static void checkSqlite() {
+        Library.find("org/sqlite/JDBC", "sqlite-jdbc").ifPresent(found -> found.requireAtLeast("3.34"));
+    }
+
+    private static List<Library> nettyTransport() {
+        return Stream.of(
                         netty("util/NetUtil", "netty-common"),
                         netty("buffer/ByteBuf", "netty-buffer"),
-                        netty("channel/Channel", "netty-transport"),
+                        netty("channel/Channel", "netty-transport"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static List<Library> nettyCodecs() {
+        return Stream.of(
                         netty("handler/ssl/SslHandler", "netty-handler"),
                         netty("handler/codec/http/HttpMethod", "netty-codec-http"),
                         netty("handler/codec/http2/Http2Settings", "netty-codec-http2"),
                         Library.find("io/netty/handler/codec/DecoderException", "netty-codec", "netty-codec-base"))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static void checkNetty(List<Library> modules) {
         for (Library each : modules) {
             each.requireAtLeast("4.1.70");
             // Maven chooses the version of each module separately.
@@ -51,24 +86,6 @@ final class NodeLibraries {
 
     private static Optional<Library> netty(String type, String artifact) {
         return Library.find("io/netty/" + type, artifact, "netty-all");
-    }
-
-    /// Each node needs these libraries, because another member can add a schema at any time.
-    private static void checkValidation() {
-        Library.find("com/networknt/schema/SpecificationVersion", "json-schema-validator")
-                .or(() -> Library.find("com/networknt/schema/JsonSchema", "json-schema-validator"))
-                .ifPresent(found -> found.requireAtLeast("3.0.9"));
-        Library.find("com/google/re2j/Pattern", "re2j").ifPresent(found -> found.requireAtLeast("1.8"));
-        Library.find("org/snakeyaml/engine/v2/api/Load", "snakeyaml-engine")
-                .ifPresent(found -> found.requireAtLeast("2.5"));
-        // Jackson 2 and 3 have different packages, but share their annotations.
-        String annotations = Library.find("tools/jackson/databind/JsonNode", "jackson-databind")
-                .filter(found -> !found.isBefore("3.1"))
-                .map(found -> "2.21")
-                .orElse("2.20");
-        Library.find("com/fasterxml/jackson/annotation/JsonValue", "jackson-annotations")
-                .ifPresent(found -> found.requireAtLeast(
-                        annotations, ", for example with the property jackson-bom.version of Spring Boot 3"));
     }
 
     private static void checkBouncyCastle() {

@@ -153,7 +153,8 @@ public final class ValueRule {
         } catch (InvalidValueException e) {
             return Optional.of(e.problem());
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            return Optional.of(new InvalidValueException("the validator has failed: " + e).problem());
+            return Optional.of(
+                    new InvalidValueException("the validator has failed: " + ValidationLibraries.explain(e)).problem());
         }
     }
 

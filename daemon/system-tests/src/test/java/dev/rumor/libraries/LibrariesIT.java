@@ -90,31 +90,48 @@ class LibrariesIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         netty-transport     | either 4.1 or 4.2, but found .* netty-transport 4.1.*; import io.netty:netty-bom
-        jackson-annotations | jackson-annotations 2.21 or newer, but found 2.20; .* jackson-bom.version of Spring Boot
         bcprov-jdk18on      | bcprov-jdk18on 1.77 or newer, but found 1.71; .* the same version for bcpkix
         """)
     void anOldLibraryDoesNotFitItsCurrentNeighbours(String artifact, String message) {
         assertRefused(jar(oldest, artifact), message, "node");
     }
 
-    /// This version has other classes than the current one.
+    /// An application that uses no rules has worked with these versions, so its node must still start.
     @Test
-    void theFirstValidatorIsRefused() {
-        assertRefused(
+    void anOldLibraryForRulesIsNamedAtTheStartAndByTheFirstRule() {
+        assertOnlyRulesFail(
                 BUILT.resolve("others/json-schema-validator-" + version("schema-refused") + ".jar"),
-                "json-schema-validator 3.0.9 or newer, but found " + version("schema-refused"),
-                "node ephemeral");
+                "json-schema-validator 3.0.9 or newer, but found " + version("schema-refused"));
+        assertOnlyRulesFail(
+                jar(oldest, "jackson-annotations"),
+                "jackson-annotations 2.21 or newer, but found 2.20; .* jackson-bom.version of Spring Boot");
+    }
+
+    private void assertOnlyRulesFail(Path library, String message) {
+        Calls calls = run(replace(current, library), "FirstCalls", "ephemeral", "schema");
+
+        assertThat(calls.results().getFirst()).isEqualTo("ephemeral: works");
+        assertThat(calls.results().getLast()).containsPattern(message);
+        assertThat(String.join("\n", calls.log())).containsPattern("WARN .*" + message);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "netty-common, 4.1.69.Final, 4.1.70, node",
-        "json-schema-validator, 3.0.8, 3.0.9, node",
-        "re2j, 1.7, 1.8, node",
-        "snakeyaml-engine, 2.4, 2.5, node",
-        "sqlite-jdbc, 3.32.3, 3.34, node",
-        "micrometer-core, 1.4.2, 1.5, metrics"
+        "json-schema-validator, 3.0.8, json-schema-validator 3.0.9 or newer",
+        "re2j, 1.7, re2j 1.8 or newer",
+        "snakeyaml-engine, 2.4, snakeyaml-engine 2.5 or newer",
+        "sqlite-jdbc, 3.32.3, sqlite-jdbc 3.34 or newer",
+        "netty-codec-http2, 4.1.135.Final, all modules of Netty from either 4.1 or 4.2"
     })
+    void aVersionThatBreaksOnlyAFeatureCausesAWarning(String artifact, String found, String needed) throws IOException {
+        Calls calls = run(replace(current, renamed(artifact, artifact + "-" + found)), "FirstCalls", "metrics");
+
+        assertThat(calls.results()).containsExactly("metrics: works");
+        assertThat(String.join("\n", calls.log())).containsPattern("WARN .*Rumor needs " + needed + ".*" + found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"netty-common, 4.1.69.Final, 4.1.70, node", "micrometer-core, 1.4.2, 1.5, metrics"})
     void aVersionBelowTheOldestIsRefused(String artifact, String found, String needed, String call) throws IOException {
         assertRefused(
                 renamed(artifact, artifact + "-" + found),
