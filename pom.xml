@@ -614,6 +614,8 @@
           </configuration>
           <executions>
             <execution>
+              <!-- The plugin keeps its output until a .proto file or this id changes. -->
+              <id>protoc-${protoc.version}</id>
               <goals>
                 <goal>generate</goal>
               </goals>
