@@ -5,9 +5,9 @@ groups:
     rules:
       - alert: RumorMemberAway
         expr: |
-          max by (job, cluster) (
+          max by (job, namespace, cluster) (
               rumor_links{state="absent"}
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 2m
         labels:

@@ -4,11 +4,18 @@
 groups:
   - name: rumor
     rules:
+      # The daemons that answer. It omits embedded nodes, which have no HTTP server, because they can end at any time.
+      - record: instance:rumor_daemon:info
+        expr: |
+          rumor_node_info unless on (job, namespace, instance) (
+            rumor_queue_bytes{queue="log"} unless on (job, namespace, instance) rumor_queue_entries{queue="http"}
+          )
+
       # The number of daemons that answer. The history of this series is the list of the known clusters, so it continues
       # with 0 while the job has only dead targets. It ends when the targets vanish.
       - record: cluster:rumor_daemons:count
         expr: |
-          count by (job, namespace, cluster) (rumor_node_info)
+          count by (job, namespace, cluster) (instance:rumor_daemon:info)
           or (
               0 * last_over_time(cluster:rumor_daemons:count[7d])
             and on (job, namespace) max by (job, namespace) (up) == 0
@@ -16,15 +23,12 @@ groups:
 
       # All other alerts need a daemon that answers. This one ignores single targets, because their addresses and names
       # change. A vanished cluster looks like one that was removed on purpose, so it is forgotten after 7 days.
-      # The second part covers a Prometheus without history, which can recognise the daemons only by their job.
+      # The second part covers a Prometheus that knows no cluster, and can recognise the daemons only by their job.
       # The delay covers a restart of Prometheus, which needs one discovery and one scrape.
       - alert: RumorClusterDown
         expr: |
           (last_over_time(cluster:rumor_daemons:count[7d]) unless cluster:rumor_daemons:count > 0)
-          or (
-              max by (job, namespace) (up{job=~".*rumor.*"}) == 0
-            unless on (job, namespace) cluster:rumor_daemons:count
-          )
+          or (max by (job, namespace) (up{job=~".*rumor.*"}) == 0 unless on () cluster:rumor_daemons:count)
         for: 3m
         labels:
           severity: critical
@@ -36,12 +40,11 @@ groups:
             cluster. If you have removed the cluster, remove its targets and silence this alert for 7 days.
 
       # Compares with the member list and not with earlier targets, so that a member can leave or change its address.
-      # Only daemons have the queue `http`: the job of an application with embedded nodes need not scrape the daemons.
       - alert: RumorDaemonNotScraped
         expr: |
           max by (job, namespace, cluster) (
-              (rumor_members_scrapable and on (job, instance) rumor_queue_entries{queue="http"})
-            * on (job, instance) group_left (cluster) rumor_node_info
+              rumor_members_scrapable
+            * on (job, namespace, instance) group_left (cluster) instance:rumor_daemon:info
           ) - cluster:rumor_daemons:count > 0
         for: 10m
         labels:
@@ -56,7 +59,7 @@ groups:
       - alert: RumorDaemonHangs
         expr: |
           rumor_loop_silence_seconds
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) instance:rumor_daemon:info
           > 30
         for: 1m
         labels:
@@ -69,7 +72,7 @@ groups:
       - alert: RumorDaemonNotReady
         expr: |
           (rumor_open != 1 or rumor_synchronised != 1)
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
         for: 15m
         labels:
           severity: warning
@@ -82,8 +85,8 @@ groups:
         expr: |
           max by (job, namespace, cluster, member) (
               rumor_committed_blocker
-            * on (job, instance) group_left () (rumor_committed_lag_seconds > bool 60)
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left () (rumor_committed_lag_seconds > bool 60)
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 1m
         labels:
@@ -99,7 +102,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
               rumor_links{state="absent"}
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 2m
         labels:
@@ -114,7 +117,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
               rumor_links_broken
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 5m
         labels:
@@ -130,7 +133,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
               rumor_members_flapping
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 1m
         labels:
@@ -145,8 +148,9 @@ groups:
       - alert: RumorNoMajority
         expr: |
           max by (job, namespace, cluster) (
-              sum by (job, instance) (rumor_links{state="absent"}) / sum by (job, instance) (rumor_members)
-            * on (job, instance) group_left (cluster) rumor_node_info
+              sum by (job, namespace, instance) (rumor_links{state="absent"})
+            / sum by (job, namespace, instance) (rumor_members)
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) >= 0.5
         for: 2m
         labels:
@@ -161,7 +165,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
               rumor_clock_offset_seconds
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 5
         for: 2m
         labels:
@@ -174,7 +178,7 @@ groups:
       - alert: RumorLogNearBound
         expr: |
           rumor_queue_bytes{queue="log"} / rumor_queue_limit_bytes{queue="log"}
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0.85
         for: 1m
         labels:
@@ -188,7 +192,7 @@ groups:
       - alert: RumorDiskFull
         expr: |
           rumor_disk_full
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         labels:
           severity: critical
@@ -202,7 +206,7 @@ groups:
         expr: |
           max by (job, namespace, cluster, member, cause) (
               (rumor_member_behind_seconds unless rumor_member_behind_seconds{cause="none"})
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           )
         for: 1m
         labels:
@@ -224,7 +228,7 @@ groups:
                   )
                 unless rumor_keys_too_small == 1
               )
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           )
         for: 1m
         labels:
@@ -237,7 +241,7 @@ groups:
       - alert: RumorMemberTooSmall
         expr: |
           rumor_keys_too_small
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         for: 1m
         labels:
@@ -249,8 +253,8 @@ groups:
 
       - alert: RumorFsyncSlow
         expr: |
-          histogram_quantile(0.99, sum by (job, instance, le) (rate(rumor_log_sync_seconds_bucket[5m])))
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          histogram_quantile(0.99, sum by (job, namespace, instance, le) (rate(rumor_log_sync_seconds_bucket[5m])))
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0.1
         for: 5m
         labels:
@@ -263,8 +267,8 @@ groups:
       # Slow peers are excluded: they are normal under load.
       - alert: RumorDrops
         expr: |
-          sum by (job, instance, reason) (rate(rumor_drops_total{reason!="slow_peer"}[5m]))
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          sum by (job, namespace, instance, reason) (rate(rumor_drops_total{reason!="slow_peer"}[5m]))
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0.1
         for: 5m
         labels:
@@ -279,7 +283,7 @@ groups:
       - alert: RumorCertificateExpires
         expr: |
           ((rumor_certificate_expiry_timestamp_seconds > 0) - time())
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           < 7 * 24 * 3600
         labels:
           severity: warning
@@ -290,7 +294,7 @@ groups:
       - alert: RumorCheckCritical
         expr: |
           rumor_checks{status="critical"}
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         for: 5m
         labels:
@@ -303,7 +307,7 @@ groups:
       - alert: RumorIsolated
         expr: |
           (rumor_isolated > 0 and rumor_services > 0)
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
         for: 1m
         labels:
           severity: warning
@@ -316,7 +320,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
             (rumor_rollout_failure_timestamp_seconds > 0)
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > time() - 15 * 60
         labels:
           severity: warning
@@ -328,7 +332,7 @@ groups:
         expr: |
           max by (job, namespace, cluster) (
             rumor_rollouts{state="paused"}
-            * on (job, instance) group_left (cluster) rumor_node_info
+            * on (job, namespace, instance) group_left (cluster) rumor_node_info
           ) > 0
         for: 5m
         labels:
@@ -340,7 +344,7 @@ groups:
       - alert: RumorWatcherFailing
         expr: |
           rumor_watchers_failing
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         for: 5m
         labels:
@@ -352,7 +356,7 @@ groups:
       - alert: RumorFileInvalid
         expr: |
           rumor_files_invalid
-          * on (job, instance) group_left (node, cluster) rumor_node_info
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         for: 5m
         labels:

@@ -717,22 +717,39 @@ tests:
       - eval_time: 31m
         alertname: RumorDaemonNotScraped
 
-  - name: the job of an embedded node need not scrape the daemons
+  - name: an embedded node causes no alert if its job lacks the daemons, if it is closed, or if its application ends
     interval: 1m
     input_series:
       - series: up{job="shop",instance="a:8080"}
-        values: 1x40
+        values: 1x20 0x9 stale
       - series: rumor_node_info{job="shop",instance="a:8080",node="app",cluster="default"}
-        values: 1x40
+        values: 1x20 stale
+      - series: rumor_queue_bytes{job="shop",instance="a:8080",queue="log"}
+        values: 1x20 stale
       - series: rumor_members_scrapable{job="shop",instance="a:8080"}
-        values: 3x40
+        values: 3x20 stale
+      - series: rumor_loop_silence_seconds{job="shop",instance="a:8080"}
+        values: 5x15 60+60x4 stale
     alert_rule_test:
-      - eval_time: 40m
+      - eval_time: 15m
         alertname: RumorDaemonNotScraped
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
         eval_time: 40m
         exp_samples: []
+
+  - name: beside a known cluster, a dead job with a similar name causes no alert
+    interval: 1m
+    input_series:
+      - series: up{job="rumor",instance="a:7500"}
+        values: 1x10
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x10
+      - series: up{job="rumor/shop",instance="b:8080"}
+        values: 0x10
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RumorClusterDown
 
   - name: a daemon that answers only scrapes causes an alert
     interval: 1m
@@ -740,6 +757,10 @@ tests:
       - series: up{job="rumor",instance="a:7500"}
         values: 1x20
       - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_queue_bytes{job="rumor",instance="a:7500",queue="log"}
+        values: 1x20
+      - series: rumor_queue_entries{job="rumor",instance="a:7500",queue="http"}
         values: 1x20
       - series: rumor_loop_silence_seconds{job="rumor",instance="a:7500"}
         values: 5x5 60+60x4 5x9
@@ -787,16 +808,16 @@ tests:
       - eval_time: 31m
         alertname: RumorDaemonNotReady
 
-  - name: an alert about a cluster names its namespace
+  - name: an alert about a cluster names its namespace, even if the instances have the same name
     interval: 1m
     input_series:
-      - series: rumor_node_info{job="rumor",namespace="shop",instance="a:7500",node="rumor-0",cluster="default"}
+      - series: rumor_node_info{job="rumor",namespace="shop",instance="rumor-0",node="rumor-0",cluster="default"}
         values: 1x10
-      - series: rumor_links{job="rumor",namespace="shop",instance="a:7500",state="absent"}
+      - series: rumor_links{job="rumor",namespace="shop",instance="rumor-0",state="absent"}
         values: 1x10
-      - series: rumor_node_info{job="rumor",namespace="bank",instance="b:7500",node="rumor-0",cluster="default"}
+      - series: rumor_node_info{job="rumor",namespace="bank",instance="rumor-0",node="rumor-0",cluster="default"}
         values: 1x10
-      - series: rumor_links{job="rumor",namespace="bank",instance="b:7500",state="absent"}
+      - series: rumor_links{job="rumor",namespace="bank",instance="rumor-0",state="absent"}
         values: 0x10
     alert_rule_test:
       - eval_time: 5m
@@ -806,3 +827,10 @@ tests:
             exp_annotations:
               summary: "absent members in default: 1"
               description: No member has reached them for two minutes. `rumor members` lists them.
+      - eval_time: 5m
+        alertname: RumorMemberAway
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, namespace: shop, cluster: default}
+            exp_annotations:
+              summary: 1 of default cannot be reached
+              description: Deprecated name of RumorMemberAbsent.

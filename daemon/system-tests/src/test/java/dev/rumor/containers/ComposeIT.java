@@ -152,7 +152,7 @@ class ComposeIT {
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         killAll(daemons.subList(0, daemons.size() - 1));
         assertThat(prometheus.rules())
-                .hasSize(25)
+                .hasSize(26)
                 .allSatisfy(rule -> assertThat(rule.path("health").asString()).isEqualTo("ok"));
     }
 
@@ -191,7 +191,7 @@ class ComposeIT {
     /// Returns the series in the alerts. The alerts themselves have no data while the cluster is healthy.
     private static List<GrafanaDashboard.Query> alertSeries() {
         String alerts = Checkout.read("deploy/prometheus/alerts.yaml");
-        return Pattern.compile("\\b(cluster:)?rumor_[a-z_:]+(\\{[^}]*})?")
+        return Pattern.compile("\\b(cluster:|instance:)?rumor_[a-z_:]+(\\{[^}]*})?")
                 .matcher(alerts)
                 .results()
                 .map(MatchResult::group)
