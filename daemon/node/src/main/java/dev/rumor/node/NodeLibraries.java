@@ -1,7 +1,6 @@
 package dev.rumor.node;
 
 import dev.rumor.client.wire.Library;
-import dev.rumor.schema.ValidationLibraries;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /// Checks the versions that an application has chosen for the libraries of its embedded node. A version with which the
 /// node cannot start is refused. One that breaks only a feature causes a warning, because the application may not use
-/// it.
+/// it. The package `schema` checks its own libraries.
 @NullMarked
 final class NodeLibraries {
 
@@ -29,7 +28,6 @@ final class NodeLibraries {
         } else {
             warnIfFails(config, "TLS and health checks can fail", allOfNetty);
         }
-        warnIfFails(config, "rules for values can fail", ValidationLibraries::check);
         if (config.dataDir().isPresent()) {
             warnIfFails(config, "the check of damaged keys can fail", NodeLibraries::checkSqlite);
         }

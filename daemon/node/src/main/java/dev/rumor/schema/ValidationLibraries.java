@@ -2,15 +2,26 @@ package dev.rumor.schema;
 
 import dev.rumor.client.wire.Library;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
 /// Checks the versions that an application has chosen for the libraries that validate values.
 @NullMarked
-public final class ValidationLibraries {
+final class ValidationLibraries {
 
     private ValidationLibraries() {}
 
+    /// The node starts in any case, because the application may use no rules.
+    static void warnIfTooOld() {
+        try {
+            check();
+        } catch (IllegalStateException tooOld) {
+            LoggerFactory.getLogger(ValidationLibraries.class)
+                    .warn("rules for values can fail: {}", tooOld.getMessage());
+        }
+    }
+
     /// @throws IllegalStateException if a library is too old
-    public static void check() {
+    private static void check() {
         Library.find("com/networknt/schema/SpecificationVersion", "json-schema-validator")
                 .or(() -> Library.find("com/networknt/schema/JsonSchema", "json-schema-validator"))
                 .ifPresent(found -> found.requireAtLeast("3.0.9"));

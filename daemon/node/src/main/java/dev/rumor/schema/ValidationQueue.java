@@ -29,6 +29,7 @@ public final class ValidationQueue {
 
     /// Idle threads end, so the queue need not be closed.
     public ValidationQueue(Executor loop) {
+        ValidationLibraries.warnIfTooOld();
         this.loop = loop;
         Thread.Builder builder = Thread.ofPlatform()
                 .name("rumor-validation")
