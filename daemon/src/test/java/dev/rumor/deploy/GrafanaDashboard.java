@@ -67,7 +67,7 @@ public record GrafanaDashboard(String file, JsonNode json) {
         String filled = expression
                 .replace("$__rate_interval", "20s")
                 .replace("$job", job)
-                .replace("$namespace", ".*")
+                .replace("$namespace", "")
                 .replace("$node", ".*");
         if (filled.isEmpty() || filled.contains("$")) {
             throw new AssertionError(file + ": " + panel + ": empty expression or unknown variable: " + expression);

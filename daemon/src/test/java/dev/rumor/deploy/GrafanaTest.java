@@ -94,11 +94,17 @@ class GrafanaTest {
                 });
     }
 
+    /// Several values would mix clusters. Without the label `namespace`, Grafana selects the empty value.
     @ParameterizedTest
     @MethodSource("all")
-    void everySeriesOfAPanelBelongsToTheSelectedJobAndNamespace(GrafanaDashboard dashboard) {
+    void everySeriesOfAPanelBelongsToOneJobAndOneNamespace(GrafanaDashboard dashboard) {
+        assertThat(dashboard.variables())
+                .filteredOn(variable -> variable.path("name").asString().matches("job|namespace"))
+                .hasSize(2)
+                .noneMatch(variable -> variable.path("includeAll").asBoolean()
+                        || variable.path("multi").asBoolean());
         Pattern unselected =
-                Pattern.compile("\\b(up|(rumor|jvm|process)_\\w+)\\b(?!\\{job=\"\\$job\",namespace=~\"\\$namespace\")");
+                Pattern.compile("\\b(up|(rumor|jvm|process)_\\w+)\\b(?!\\{job=\"\\$job\",namespace=\"\\$namespace\")");
         assertThat(dashboard.json().path("panels").findValuesAsString("expr"))
                 .isNotEmpty()
                 .allSatisfy(expression -> assertThat(expression).doesNotContainPattern(unselected));
