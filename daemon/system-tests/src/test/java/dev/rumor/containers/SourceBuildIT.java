@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
+import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.docs.DocumentationPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +66,22 @@ class SourceBuildIT {
         Prometheus prometheus = new Prometheus(compose.address("prometheus", 1, 9090));
         await("the broadcast").ignoreExceptions().until(() -> prometheus.hasData("sum(rumor_broadcasts_total) == 1"));
         await("the record on all daemons").until(() -> prometheus.hasData("count(rumor_records >= 1) == 5"));
+    }
+
+    /// Without `--build`, Compose first tries to pull the image. Its registry is a closed port here.
+    @Test
+    void theScalableFileBuildsAMissingImage() {
+        String image = "127.0.0.1:" + DaemonProcess.freePorts(1).getFirst() + "/" + IMAGE.name();
+        Path file = archive("scalable clone").resolve("deploy/compose.yaml");
+        try (Compose scalable =
+                new Compose(Compose.VERSION_2, file, image).with("COMPOSE_PROJECT_NAME", IMAGE.name() + "-scalable")) {
+            scalable.run("up", "--detach", "--scale", "rumor=2");
+            Members.awaitConnected(2, command -> scalable.rumor(1, command.split(" ")));
+            scalable.rumor(1, "broadcast", "--wait=all", "--within=5m", "scaled");
+            assertThat(scalable.rumor(2, "read")).isEqualTo("scaled");
+        } finally {
+            Docker.run("rmi", "--force", image);
+        }
     }
 
     @Test
