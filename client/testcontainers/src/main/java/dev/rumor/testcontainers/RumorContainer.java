@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.utility.DockerImageName;
@@ -44,6 +45,10 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     private volatile Duration timeout = Duration.ofMinutes(2);
     private Runnable onCreated = () -> {};
     private @Nullable RumorClient client;
+    private boolean isStarting;
+
+    /// The log of a daemon that has exited during the start of its container.
+    private String failedLog = "";
 
     /// Uses the local image `rumor:VERSION`, with the version of this library.
     public RumorContainer() {
@@ -117,14 +122,28 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     /// its data. Log consumers follow only the first run of a container.
     ///
     /// @throws IllegalStateException if the image is missing
+    /// @throws ContainerLaunchException if the start fails; if the daemon has exited, the message contains its log
     @Override
     public void start() {
         if (getContainerId() == null) {
             requireImage();
-            super.start();
+            startNewContainer();
         } else if (!isRunning()) {
             dockerClient.startContainerCmd(getContainerId()).exec();
             Polling.await(timeout, this::reasonNotReady);
+        }
+    }
+
+    /// Testcontainers can notice the exit first. It then removes the container, and its exception names no cause.
+    private void startNewContainer() {
+        failedLog = "";
+        isStarting = true;
+        try {
+            super.start();
+        } catch (ContainerLaunchException failed) {
+            throw failedLog.isEmpty() ? failed : new ContainerLaunchException(exitMessage(failedLog), failed);
+        } finally {
+            isStarting = false;
         }
     }
 
@@ -143,6 +162,13 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     @Override
     protected void containerIsStarted(InspectContainerResponse containerInfo) {
         ports.keep();
+    }
+
+    @Override
+    protected void containerIsStopping(@Nullable InspectContainerResponse containerInfo) {
+        if (isStarting && !isRunning()) {
+            failedLog = getLogs();
+        }
     }
 
     /// Sets an action that runs for each new container, before the daemon starts.
@@ -177,13 +203,18 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
     }
 
     private Optional<String> reasonNotReady() {
-        if (!isRunning()) {
-            throw new IllegalStateException(name() + " has exited:\n" + getLogs());
+        try {
+            // Docker accepts connections to a published port before the daemon listens.
+            return client().status().origin().isEmpty()
+                    ? Optional.of(name() + " does not accept writes")
+                    : Optional.empty();
+        } catch (IllegalStateException failed) {
+            throw isRunning() ? failed : new IllegalStateException(exitMessage(getLogs()));
         }
-        // Docker accepts connections to a published port before the daemon listens.
-        return client().status().origin().isEmpty()
-                ? Optional.of(name() + " does not accept writes")
-                : Optional.empty();
+    }
+
+    private String exitMessage(String log) {
+        return name() + " has exited:\n" + log;
     }
 
     private void requireImage() {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
 
 /// The promises of the module `rumor-testcontainers`. [ContainerFailureIT] uses it under load, and
 /// [TestcontainersGuideIT] in another project.
@@ -126,11 +127,21 @@ class TestcontainersIT {
         try (RumorContainerCluster cluster = newCluster(image, 2)) {
             cluster.daemon(2).withEnv("RUMOR_RETAIN_BYTES", "plenty");
             String network = cluster.daemon(1).getNetwork().getId();
-            assertThatThrownBy(cluster::start).rootCause().hasMessageContainingAll("n2 has exited", "plenty");
+            assertThatThrownBy(cluster::start).hasMessageContainingAll("n2 has exited", "plenty");
             assertThat(cluster.daemons())
                     .extracting(RumorContainer::getContainerId)
                     .containsOnlyNulls();
             assertRemoved(List.of(network));
+        }
+    }
+
+    /// This strategy always notices the exit before the module does. On a busy machine, the default one can too.
+    @Test
+    void aFailedStartShowsTheLogIfTestcontainersNoticesTheExitFirst(RumorImage image) {
+        try (RumorContainer daemon = new RumorContainer(image.name())
+                .withEnv("RUMOR_RETAIN_BYTES", "plenty")
+                .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(TestTimeout.LIMIT))) {
+            assertThatThrownBy(daemon::start).hasMessageContainingAll("the daemon has exited", "plenty");
         }
     }
 
