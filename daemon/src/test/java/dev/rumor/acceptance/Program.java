@@ -40,7 +40,8 @@ public final class Program implements AutoCloseable {
     private final Path errors;
 
     private Program(ProcessBuilder builder, Path directory) {
-        builder.command().addAll(0, DEFAULT_SIGNALS);
+        builder.command(Stream.concat(DEFAULT_SIGNALS.stream(), builder.command().stream())
+                .toList());
         int number = COUNTER.incrementAndGet();
         output = directory.resolve(number + ".out");
         errors = directory.resolve(number + ".err");
