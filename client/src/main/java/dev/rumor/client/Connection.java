@@ -261,6 +261,17 @@ final class Connection implements AutoCloseable {
         return isBeforeRelease05;
     }
 
+    /// Call this before a request with fields that an earlier daemon would ignore. Closes the connection if it fails.
+    void requireRelease06(String feature) {
+        if (!hasExchangedVersions) {
+            awaitVersions();
+        }
+        if (VersionExchange.isBeforeRelease06(versions.getDaemon())) {
+            close();
+            throw VersionExchange.lacks(feature, address);
+        }
+    }
+
     /// Known after the first reply. Closes the connection if the daemon does not know jobs.
     LocalHost requireHost() {
         if (!versions.hasHost()) {

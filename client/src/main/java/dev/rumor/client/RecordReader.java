@@ -1,12 +1,15 @@
 package dev.rumor.client;
 
+import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.stream.Stream;
@@ -21,25 +24,42 @@ final class RecordReader implements AutoCloseable {
     private final Connection connection;
     private final boolean follows;
     private final CursorTracker position;
+    private final ContactChanges contact;
     private Iterator<ReadEvent> events = Collections.emptyIterator();
     private boolean ended;
 
-    private RecordReader(Connection connection, ReadOptions options, boolean follow) {
+    private RecordReader(Connection connection, ReadRequest.Builder request, ContactChanges contact) {
         this.connection = connection;
-        this.position = new CursorTracker(options.from());
-        this.follows = follow;
+        this.position = new CursorTracker(request.getAfter());
+        this.follows = request.getFollow();
+        this.contact = contact;
     }
 
     /// @param follow whether to wait for new records after the stored ones
-    static RecordReader start(Connection connection, ReadOptions options, boolean follow) {
+    static RecordReader start(
+            Connection connection, ReadOptions options, TopicPatterns topics, boolean follow, ContactChanges contact) {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setLimit(options.limit())
                 .setAfter(options.from())
-                .setFollow(follow)
-                .setCursorSuffixes(true);
+                .setFollow(follow);
         options.topic().ifPresent(request::setTopic);
-        connection.start(ClientRequest.newBuilder().setRead(request));
-        return new RecordReader(connection, options, follow);
+        if (!topics.equals(TopicPatterns.ALL)) {
+            connection.requireRelease06("patterns of topics");
+            request.addAllTopics(topics.patterns());
+        }
+        if (contact.hasListener()) {
+            connection.requireRelease06("reports of its contact");
+        }
+        return start(connection, request, contact);
+    }
+
+    static RecordReader start(Connection connection, ReadRequest.Builder request, ContactChanges contact) {
+        connection.start(ClientRequest.newBuilder().setRead(request.setCursorSuffixes(true)));
+        return new RecordReader(connection, request, contact);
+    }
+
+    Connection connection() {
+        return connection;
     }
 
     boolean hasNext() {
@@ -64,6 +84,10 @@ final class RecordReader implements AutoCloseable {
         events = connection.next(ClientReply.AnsweredCase.READ, follows, reply -> {
             position.update(reply.getRead().getCursor());
             ended = reply.getRead().getEnd();
+            contact.update(
+                    reply.getRead().hasOutOfContactMs()
+                            ? Optional.of(Duration.ofMillis(reply.getRead().getOutOfContactMs()))
+                            : Optional.empty());
             return RecordMessages.steps(reply.getRead()).iterator();
         });
         if (ended) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.client.wire.RolloutVerb;
@@ -70,7 +71,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Runs the functions that applications add to futures. Each function has its own thread, because it may
     /// block. These are not virtual threads: Java 17 does not have them, and before Java 24 a few virtual
     /// threads that block inside `synchronized` can delay all others.
-    private static final Executor CALLBACKS = Executors.newCachedThreadPool(task -> {
+    static final Executor CALLBACKS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "rumor-callback");
         thread.setDaemon(true);
         return thread;
@@ -88,6 +89,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Whether the daemon itself refuses the broadcasts of a sequence that follow a failed one.
     private boolean daemonStopsSequence;
+
+    private volatile boolean knowsConsumers;
 
     private RumorClient(Address address, ConnectOptions options, ClientIdentity identity) {
         this.address = address;
@@ -270,17 +273,28 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#read(String, long)], but can continue after a cursor, and also returns cursors and gaps.
     public Stream<ReadEvent> read(ReadOptions options) {
-        return startReader(options).stream(false);
+        return read(options, TopicPatterns.ALL);
+    }
+
+    /// Like [#read(ReadOptions)], with only the records that match the patterns.
+    public Stream<ReadEvent> read(ReadOptions options, TopicPatterns topics) {
+        return startReader(options, topics).stream(false);
     }
 
     /// Like [#read(ReadOptions)], but with the cursors of [Subscription#nextWithSuffix].
     public Stream<ReadEvent> readWithSuffixes(ReadOptions options) {
-        return startReader(options).stream(true);
+        return readWithSuffixes(options, TopicPatterns.ALL);
     }
 
-    private RecordReader startReader(ReadOptions read) {
+    /// Like [#readWithSuffixes(ReadOptions)], with only the records that match the patterns.
+    public Stream<ReadEvent> readWithSuffixes(ReadOptions options, TopicPatterns topics) {
+        return startReader(options, topics).stream(true);
+    }
+
+    private RecordReader startReader(ReadOptions read, TopicPatterns topics) {
         Arguments.required(read, "options");
-        return RecordReader.start(open(), read, false);
+        Arguments.required(topics, "topics");
+        return RecordReader.start(open(), read, topics, false, new ContactChanges());
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -303,9 +317,96 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return Subscription.open(options, nodes(others), this.options, message -> {});
     }
 
+    /// Like [#subscribe(ReadOptions, Address...)], with only the records that match the patterns.
+    public Subscription subscribe(ReadOptions options, TopicPatterns topics, Address... others) {
+        return Subscription.open(options, topics, nodes(others), this.options, message -> {});
+    }
+
     private List<Address> nodes(Address[] others) {
         List<Address> more = Arguments.allRequired(Arrays.asList(Arguments.required(others, "others")), "others");
         return Stream.concat(Stream.of(address), more.stream()).toList();
+    }
+
+    // --- consumers
+
+    /// Creates a consumer on the daemon, or continues it. It remains open when this client is closed.
+    ///
+    /// @throws RumorException with [ErrorCode#DENIED] if the name belongs to another client
+    public RecordConsumer consume(ConsumerOptions options) {
+        return consume(options, message -> {});
+    }
+
+    /// @param log is called with a message when the connection is lost, and when the consumer continues
+    public RecordConsumer consume(ConsumerOptions options, Consumer<String> log) {
+        return new RemoteConsumer(options, address, this.options, log);
+    }
+
+    /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
+    /// The record is stored whatever the result is. The wait delays the answers to later broadcasts of this client.
+    ///
+    /// ```java
+    /// Handling result = client.broadcastHandled("cache.pages", payload, Duration.ofSeconds(5));
+    /// result.unhandled().forEach(each -> System.err.println(each.host() + ": " + each.description()));
+    /// ```
+    ///
+    /// @param within 1 ms to 24 h
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.6
+    public Handling broadcastHandled(String topic, byte[] payload, Duration within) {
+        Arguments.required(payload, "payload");
+        ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), Wait.local());
+        request.getBroadcastBuilder()
+                .setHandledWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
+        knowsConsumers =
+                knowsConsumers || !VersionExchange.isBeforeRelease06(versions().daemon());
+        if (!knowsConsumers) {
+            throw VersionExchange.lacks("consumers", address);
+        }
+        BroadcastReply reply = request(request, within, AnsweredCase.BROADCAST).getBroadcast();
+        return new Handling(
+                new RecordId(reply.getOrigin(), reply.getFirst()), ConsumerMessages.fromProtobuf(reply.getHandling()));
+    }
+
+    /// Asks the members what their consumers have done with a record. Consumers that began later are left out.
+    ///
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this broadcast
+    public Handling handling(RecordId id) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getHandlingBuilder()
+                .setOrigin(Arguments.required(id, "id").origin())
+                .setNumber(id.number());
+        return new Handling(
+                id,
+                ConsumerMessages.fromProtobuf(
+                        consumerRequest(request, AnsweredCase.HANDLING).getHandling()));
+    }
+
+    /// Returns the consumers of the topics that this client may read or write, sorted by host and name.
+    ///
+    /// @param host the name of a member, `*` for all, or empty for the daemon itself
+    public List<ConsumerStatus> consumers(String host) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getConsumersBuilder().setHost(Arguments.required(host, "host"));
+        return ConsumerMessages.fromProtobuf(
+                consumerRequest(request, AnsweredCase.CONSUMERS).getConsumers());
+    }
+
+    /// Removes a consumer of this client, or as an admin any consumer. Returns the members that had it, and fails if
+    /// one can still have it.
+    ///
+    /// @param host as in [#consumers]
+    public List<String> removeConsumer(String name, String host) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getRemoveConsumerBuilder()
+                .setName(Arguments.required(name, "name"))
+                .setHost(Arguments.required(host, "host"));
+        return List.copyOf(consumerRequest(request, AnsweredCase.REMOVE_CONSUMER)
+                .getRemoveConsumer()
+                .getHostsList());
+    }
+
+    private ClientReply consumerRequest(ClientRequest.Builder request, AnsweredCase expected) {
+        return VersionExchange.requiring(
+                "consumers", address, () -> request(request, RequestLimits.MAX_WAIT, expected));
     }
 
     // --- keys and values

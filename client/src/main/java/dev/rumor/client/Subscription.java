@@ -1,9 +1,11 @@
 package dev.rumor.client;
 
+import dev.rumor.client.wire.ContactChanges;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Reads records and then waits for new ones. A subscription returns each record once, and the records of one
@@ -36,10 +38,18 @@ public final class Subscription extends Release01Client.SubscriptionMethods
         implements Iterator<ReadEvent>, AutoCloseable {
 
     private final Reconnector<RecordReader> reconnector;
+    private final TopicPatterns topics;
+    private final ContactChanges contact = new ContactChanges();
     private ReadOptions options;
     private long receivedRecords;
 
-    private Subscription(ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+    private Subscription(
+            ReadOptions options,
+            TopicPatterns topics,
+            List<Address> nodes,
+            ConnectOptions connect,
+            Consumer<String> log) {
+        this.topics = Arguments.required(topics, "topics");
         this.options = Arguments.required(options, "options");
         this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, this::start);
     }
@@ -58,7 +68,17 @@ public final class Subscription extends Release01Client.SubscriptionMethods
     /// Like [#open(ReadOptions, List, Duration, Consumer)], but the nodes can use encryption.
     public static Subscription open(
             ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        Subscription subscription = new Subscription(options, nodes, connect, log);
+        return open(options, TopicPatterns.ALL, nodes, connect, log);
+    }
+
+    /// Like [#open(ReadOptions, List, ConnectOptions, Consumer)], with only the records that match the patterns.
+    public static Subscription open(
+            ReadOptions options,
+            TopicPatterns topics,
+            List<Address> nodes,
+            ConnectOptions connect,
+            Consumer<String> log) {
+        Subscription subscription = new Subscription(options, topics, nodes, connect, log);
         subscription.reconnector.open();
         return subscription;
     }
@@ -70,7 +90,7 @@ public final class Subscription extends Release01Client.SubscriptionMethods
             options = new ReadOptions(reconnector.current().cursor(), options.topic(), limit);
             receivedRecords = 0;
         }
-        RecordReader reader = RecordReader.start(connection, options, true);
+        RecordReader reader = RecordReader.start(connection, options, topics, true, contact);
         reader.receive();
         return reader;
     }
@@ -112,6 +132,16 @@ public final class Subscription extends Release01Client.SubscriptionMethods
     /// topics, this position is later than the cursor of the event.
     public String cursor() {
         return reconnector.current().cursor();
+    }
+
+    /// Calls the listener when the node has no connection to another member, with the time since its last one, and
+    /// with an empty value when it has one again. The calls occur during [#hasNext], within about two seconds.
+    ///
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the node runs a release before 0.6
+    public void onContactChange(Consumer<Optional<Duration>> listener) {
+        Arguments.required(listener, "listener");
+        reconnector.current().connection().requireRelease06("reports of its contact");
+        contact.setListener(listener);
     }
 
     /// Ends the subscription. If [#hasNext] is waiting on another thread, it returns false.

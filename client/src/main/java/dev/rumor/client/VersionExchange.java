@@ -64,9 +64,19 @@ final class VersionExchange {
             if (e.code() != ErrorCode.NEEDS_UPGRADE || e.isTemporary()) {
                 throw e;
             }
-            String message = daemon + " runs a release of Rumor without " + feature + "; upgrade it to " + RELEASE;
-            throw RumorException.refused(ErrorCode.NEEDS_UPGRADE, message, 0, true); // a watch tries the next node
+            throw lacks(feature, daemon);
         }
+    }
+
+    /// The failure is temporary, so that a reader tries the next node.
+    static RumorException lacks(String feature, Address daemon) {
+        String message = daemon + " runs a release of Rumor without " + feature + "; upgrade it to " + RELEASE;
+        return RumorException.refused(ErrorCode.NEEDS_UPGRADE, message, 0, true);
+    }
+
+    /// @param version empty for release 0.2
+    static boolean isBeforeRelease06(String version) {
+        return version.isEmpty() || version.matches("0\\.[0-5]\\..*");
     }
 
     /// @throws RumorException if the daemon does not know jobs. It is temporary, so that a watch tries the next node

@@ -1,0 +1,181 @@
+package dev.rumor.client;
+
+import dev.rumor.client.wire.CursorTracker;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the order of the acknowledgements of one connection, and sends them in batches. One request is unanswered at
+/// a time. Any thread can use it.
+///
+/// This class is internal, and can change in any release.
+@NullMarked
+public final class Acknowledger {
+
+    public interface Sender {
+
+        /// The result is whether the position is on the disk.
+        CompletableFuture<Boolean> send(List<ConsumerAck> batch, boolean awaitsSave);
+    }
+
+    /// A single acknowledgement leaves at once. Without this pause, those of a flood would cost as much as the records.
+    private static final long PAUSE_MILLIS = 2;
+
+    private final Sender sender;
+    private final Executor afterPause;
+    private final Runnable interrupt;
+    private final Deque<RecordRange> unacknowledged = new ArrayDeque<>();
+    private final Deque<ConsumerAck> unsent = new ArrayDeque<>();
+
+    /// Null unless a thread waits for the unsent acknowledgements.
+    private @Nullable CompletableFuture<Boolean> flush;
+
+    private boolean isSending;
+    private volatile @Nullable Throwable failure;
+
+    /// @param executor runs the sender
+    /// @param interrupt ends the wait for the next event after a [#failure]
+    public Acknowledger(Sender sender, Executor executor, Runnable interrupt) {
+        this.sender = sender;
+        this.afterPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor);
+        this.interrupt = interrupt;
+    }
+
+    /// Call this before the application gets the event.
+    public synchronized ReadEvent delivered(ReadEvent event) {
+        unacknowledged.add(range(event));
+        return event;
+    }
+
+    private static RecordRange range(ReadEvent event) {
+        if (event instanceof ReadEvent.Received received) {
+            RecordId id = received.record().id();
+            return new RecordRange(id, id.number());
+        }
+        return ((ReadEvent.Gap) event).records();
+    }
+
+    /// Ignores an event that is acknowledged already, or that an earlier connection has delivered.
+    public void acknowledge(ReadEvent event, Outcome outcome) {
+        RecordRange records = range(Arguments.required(event, "event"));
+        if (add(records, Arguments.required(outcome, "outcome"))) {
+            sendNext();
+        }
+    }
+
+    /// Returns whether the caller has to start sending.
+    private synchronized boolean add(RecordRange records, Outcome outcome) {
+        RecordRange first = unacknowledged.peek();
+        if (!records.equals(first)) {
+            if (first != null && unacknowledged.contains(records)) {
+                throw new IllegalStateException("acknowledge " + first.first() + " before " + records.first());
+            }
+            return false;
+        }
+        if (outcome.kind() != Outcome.Kind.RETRYING) {
+            unacknowledged.remove();
+        }
+        ConsumerAck last = unsent.peekLast();
+        if (last != null && continues(last, records, outcome)) {
+            unsent.removeLast();
+            unsent.add(new ConsumerAck(new RecordRange(last.records().first(), records.last()), outcome));
+        } else {
+            unsent.add(new ConsumerAck(records, outcome));
+        }
+        return startSending();
+    }
+
+    private static boolean continues(ConsumerAck last, RecordRange records, Outcome outcome) {
+        return last.records().last() + 1 == records.first().number()
+                && last.outcome().equals(outcome)
+                && last.records().first().origin().equals(records.first().origin());
+    }
+
+    private boolean startSending() {
+        boolean starts = !isSending;
+        isSending = true;
+        return starts;
+    }
+
+    /// See [RecordConsumer#flush].
+    public boolean flush() {
+        CompletableFuture<Boolean> result;
+        boolean starts;
+        synchronized (this) {
+            if (failure != null) {
+                return false;
+            }
+            result = flush == null ? new CompletableFuture<>() : flush;
+            flush = result;
+            starts = startSending();
+        }
+        if (starts) {
+            sendNext();
+        }
+        return result.join();
+    }
+
+    private void sendNext() {
+        List<ConsumerAck> batch = new ArrayList<>();
+        CompletableFuture<Boolean> waiting;
+        synchronized (this) {
+            if (unsent.isEmpty() && flush == null) {
+                isSending = false;
+                return;
+            }
+            while (!unsent.isEmpty() && batch.size() < ConsumerAck.MAX_PER_REQUEST) {
+                batch.add(unsent.remove());
+            }
+            waiting = unsent.isEmpty() ? flush : null;
+            flush = unsent.isEmpty() ? null : flush;
+        }
+        sender.send(batch, waiting != null).whenComplete((isSaved, problem) -> {
+            if (problem == null) {
+                afterPause.execute(this::sendNext);
+            } else {
+                fail(problem);
+            }
+            if (waiting != null) {
+                waiting.complete(problem == null && isSaved);
+            }
+        });
+    }
+
+    /// Nothing is sent afterwards, because the node would refuse acknowledgements that follow a lost one.
+    private void fail(Throwable problem) {
+        CompletableFuture<Boolean> waiting;
+        synchronized (this) {
+            failure =
+                    problem instanceof CompletionException && problem.getCause() != null ? problem.getCause() : problem;
+            waiting = flush;
+        }
+        if (waiting != null) {
+            waiting.complete(false);
+        }
+        interrupt.run();
+    }
+
+    /// Null while all requests have succeeded.
+    public @Nullable Throwable failure() {
+        return failure;
+    }
+
+    /// Returns the cursor before the unacknowledged events.
+    ///
+    /// @param cursor the cursor after all delivered events
+    public synchronized String rewind(String cursor) {
+        CursorTracker position = new CursorTracker(cursor);
+        unacknowledged.descendingIterator().forEachRemaining(each -> {
+            RecordId first = each.first();
+            position.update(CursorTracker.STEP + new RecordId(first.origin(), first.number() - 1));
+        });
+        return position.cursor();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.rumor.client;
+
+import dev.rumor.proto.client.v2.AcknowledgeRequest;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.ConsumersReply;
+import dev.rumor.proto.client.v2.HandlingReply;
+import dev.rumor.proto.client.v2.ReadRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Encodes the requests about consumers, and decodes their replies.
+///
+/// This class is internal, and can change in any release. Members use the same replies among each other.
+@NullMarked
+public final class ConsumerMessages {
+
+    private ConsumerMessages() {}
+
+    static ReadRequest.Builder toProtobuf(ConsumerOptions options, long connection) {
+        ReadRequest.Builder request = ReadRequest.newBuilder()
+                .setAfter(options.from())
+                .setFollow(true)
+                .addAllTopics(options.topics().patterns());
+        request.getConsumerBuilder()
+                .setName(options.name())
+                .setExpiryMs(options.expiry().map(Duration::toMillis).orElse(0L))
+                .setConnection(connection);
+        return request;
+    }
+
+    static ClientRequest.Builder toProtobuf(
+            String consumer, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
+        AcknowledgeRequest.Builder request = AcknowledgeRequest.newBuilder()
+                .setConsumer(consumer)
+                .setConnection(connection)
+                .setAwaitSave(awaitsSave);
+        for (ConsumerAck each : batch) {
+            request.addEntriesBuilder()
+                    .setOrigin(each.records().first().origin())
+                    .setFirst(each.records().first().number())
+                    .setLast(each.records().last())
+                    .setOutcome(each.outcome().kind().label())
+                    .setText(each.outcome().text());
+        }
+        return ClientRequest.newBuilder().setAcknowledge(request);
+    }
+
+    public static List<ConsumerResult> fromProtobuf(HandlingReply reply) {
+        return reply.getResultsList().stream()
+                .map(each -> new ConsumerResult(
+                        each.getHost(),
+                        each.getName(),
+                        parse(each.getState(), ConsumerResult.State.UNKNOWN),
+                        each.getDescription(),
+                        Optional.of(each.getReply()).filter(text -> !text.isEmpty())))
+                .toList();
+    }
+
+    public static List<ConsumerStatus> fromProtobuf(ConsumersReply reply) {
+        return reply.getConsumersList().stream()
+                .map(each -> new ConsumerStatus(
+                        each.getHost(),
+                        each.getName(),
+                        each.getClient(),
+                        List.copyOf(each.getTopicsList()),
+                        parse(each.getState(), ConsumerStatus.State.UNKNOWN),
+                        each.getDescription(),
+                        each.hasLag() ? OptionalLong.of(each.getLag()) : OptionalLong.empty(),
+                        each.hasLastFailure() ? Optional.of(fromProtobuf(each.getLastFailure())) : Optional.empty(),
+                        expiry(each.getExpiryMs())))
+                .toList();
+    }
+
+    public static ConsumerStatus.LastFailure fromProtobuf(ConsumersReply.LastFailure failure) {
+        return new ConsumerStatus.LastFailure(
+                new RecordId(failure.getOrigin(), failure.getNumber()),
+                failure.getReason(),
+                Instant.ofEpochMilli(failure.getTimeMs()));
+    }
+
+    /// @param millis 0 for none
+    public static Optional<Duration> expiry(long millis) {
+        return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    private static <E extends Enum<E>> E parse(String label, E unknown) {
+        return Stream.of(unknown.getDeclaringClass().getEnumConstants())
+                .filter(each -> each.name().equalsIgnoreCase(label))
+                .findAny()
+                .orElse(unknown);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rumor.client;
+
+import dev.rumor.client.text.Quantity;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Describes a [RecordConsumer].
+///
+/// ```java
+/// ConsumerOptions options = ConsumerOptions.of("purge", "cache.*").expiry(Duration.ofDays(7));
+/// ```
+///
+/// @param name 1 to 64 of `A-Z a-z 0-9 . _ -`, and not only dots
+/// @param topics the client needs the right `read` for all of them
+/// @param from where a new consumer starts: `now`, `start` or a cursor. An existing one ignores it
+/// @param expiry the daemon removes the consumer when it has been stopped for this time: 1 s to 36,500 days
+@NullMarked
+public record ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry) {
+
+    /// The maximum number of consumers of one daemon.
+    public static final int MAX_PER_DAEMON = 128;
+
+    /// The maximum number of consumers that one client name has on one daemon.
+    public static final int MAX_PER_CLIENT = 64;
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public ConsumerOptions {
+        checkName(name);
+        Arguments.required(topics, "topics");
+        Arguments.required(from, "from");
+        Arguments.required(expiry, "expiry").ifPresent(ConsumerOptions::checkExpiry);
+    }
+
+    /// A consumer that starts now, and never expires.
+    ///
+    /// @param topics see [TopicPatterns]; none for all topics
+    public static ConsumerOptions of(String name, String... topics) {
+        TopicPatterns patterns =
+                Arguments.required(topics, "topics").length == 0 ? TopicPatterns.ALL : TopicPatterns.of(topics);
+        return new ConsumerOptions(name, patterns, ReadOptions.now().from(), Optional.empty());
+    }
+
+    /// Returns the name.
+    ///
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static String checkName(String name) {
+        // A name is a segment of a URL, in which `.` and `..` have another meaning.
+        if (!Arguments.required(name, "name").matches("[\\w.-]{1,64}") || name.matches("\\.+")) {
+            throw new IllegalArgumentException(
+                    "the name of a consumer must be 1 to 64 of A-Z a-z 0-9 . _ -, and not only dots");
+        }
+        return name;
+    }
+
+    private static void checkExpiry(Duration time) {
+        if (time.getSeconds() < 1 || time.compareTo(Duration.ofDays(Quantity.MAX_TTL_DAYS)) > 0) {
+            throw new IllegalArgumentException("the expiry of a consumer must be 1 s to "
+                    + Quantity.number(Quantity.MAX_TTL_DAYS) + " d, not " + Quantity.format(time));
+        }
+    }
+
+    public ConsumerOptions from(String start) {
+        return new ConsumerOptions(name, topics, start, expiry);
+    }
+
+    public ConsumerOptions expiry(Duration time) {
+        return new ConsumerOptions(name, topics, from, Optional.of(Arguments.required(time, "time")));
+    }
+}
