@@ -53,6 +53,7 @@ class ArchitectureTest {
             "requests",
             "services",
             "rollouts",
+            "consumers",
             "doctor",
             "usage",
             "schema",
@@ -101,18 +102,19 @@ class ArchitectureTest {
         host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup access history api host storage state protocol client
-        requests   | requests access usage schema doctor backup history rollouts services api security \
+        requests   | requests consumers access usage schema doctor backup history rollouts services api security \
                      host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts usage services api net security host wire state protocol client
-        doctor     | doctor access api security host wire state protocol client
+        consumers  | consumers api host wire storage protocol client
+            doctor     | doctor access api security host wire state protocol client
         usage      | usage api net host wire storage state protocol client
         schema     | schema api state client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access doctor rollouts usage history services requests api net security settings \
+        node       | node access consumers doctor rollouts usage history services requests api net security settings \
                          tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client

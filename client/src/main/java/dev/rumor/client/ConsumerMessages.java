@@ -55,7 +55,7 @@ public final class ConsumerMessages {
                 .map(each -> new ConsumerResult(
                         each.getHost(),
                         each.getName(),
-                        parse(each.getState(), ConsumerResult.State.UNKNOWN),
+                        resultState(each.getState()),
                         each.getDescription(),
                         Optional.of(each.getReply()).filter(text -> !text.isEmpty())))
                 .toList();
@@ -86,6 +86,10 @@ public final class ConsumerMessages {
     /// @param millis 0 for none
     public static Optional<Duration> expiry(long millis) {
         return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    public static ConsumerResult.State resultState(String label) {
+        return parse(label, ConsumerResult.State.UNKNOWN);
     }
 
     private static <E extends Enum<E>> E parse(String label, E unknown) {

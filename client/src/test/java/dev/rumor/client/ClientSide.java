@@ -4,11 +4,13 @@ import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
+import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.DiagnosisReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.PurgeRequest;
+import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.RevertRequest;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutRequest;
@@ -111,5 +113,15 @@ public final class ClientSide {
     public static CatalogBatch decode(CatalogReply reply) {
         return new CatalogBatch(
                 CatalogMessages.instances(reply), CatalogMessages.members(reply), reply.getComplete(), reply.getEnd());
+    }
+
+    public static ReadRequest.Builder encode(ConsumerOptions options, long connection) {
+        return ConsumerMessages.toProtobuf(options, connection);
+    }
+
+    public static AcknowledgeRequest encode(
+            String consumer, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
+        return ConsumerMessages.toProtobuf(consumer, connection, batch, awaitsSave)
+                .getAcknowledge();
     }
 }

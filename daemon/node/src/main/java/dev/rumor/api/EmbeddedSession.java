@@ -3,6 +3,7 @@ package dev.rumor.api;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.protocol.RecordBatch;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +32,15 @@ public interface EmbeddedSession extends Session {
     /// @param stored receives the id on the event loop, before any other node can receive the record
     CompletableFuture<RecordId> broadcast(String topic, byte[] payload, Consumer<RecordId> stored);
 
-    /// Like [#read], but without empty batches. The node keeps unread records as long as possible.
-    CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, boolean needsCursors);
+    /// Like [#read], but without empty batches. The node keeps unread records as long as possible. It also opens
+    /// a reader from now if a new node has not met its cluster after a few seconds.
+    CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, TopicPatterns topics, boolean needsCursors);
 
     /// Runs code of the application on virtual threads.
     Executor callbacks();
+
+    /// Whether the node is stopping or has stopped.
+    boolean isStopped();
 
     /// Stops the node.
     ///

@@ -4,6 +4,7 @@ import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
+import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -19,6 +20,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Status;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
@@ -130,7 +132,22 @@ public interface Session {
 
     /// @param follows whether to continue with new records. If there are none for two seconds, a batch contains
     ///     only the cursor
-    CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows);
+    default CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
+        return read(options, TopicPatterns.ALL, follows);
+    }
+
+    /// Like [#read(ReadOptions, boolean)], with only the records that match the patterns. A read from now fails with
+    /// [dev.rumor.client.ErrorCode#NOT_READY] while a new node has not met its cluster.
+    CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, TopicPatterns topics, boolean follows);
+
+    /// See [NodeApi#outOfContact].
+    Optional<Duration> outOfContact();
+
+    /// Broadcasts a record, and waits for the consumers that this node knows. After a failure, the record is not
+    /// stored, unless the code is [dev.rumor.client.ErrorCode#OUTCOME_UNKNOWN].
+    CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within);
+
+    Consumers consumers();
 
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not have the record.
     CompletableFuture<ReceivedRecord> record(RecordId id);

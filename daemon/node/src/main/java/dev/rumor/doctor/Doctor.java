@@ -18,6 +18,7 @@ import dev.rumor.wire.questions.DoctorCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,8 @@ public final class Doctor implements NodeFeature {
     /// The waiting clients, and whether each is an admin.
     private final Map<Callback<DoctorReport>, Boolean> clients = new LinkedHashMap<>();
 
+    private final List<Supplier<List<Finding>>> sources = new ArrayList<>();
+
     private @Nullable Examination running;
     private @Nullable DoctorReport last;
     private long lastNanos;
@@ -87,6 +90,11 @@ public final class Doctor implements NodeFeature {
     /// @param check runs for each report, on a thread that may wait for the disk
     public void addFileCheck(Supplier<List<FileProblem>> check) {
         fileChecks.add(check);
+    }
+
+    /// @param source returns the findings of a feature, which all have the same kind
+    public void addFindings(Supplier<List<Finding>> source) {
+        sources.add(source);
     }
 
     /// Returns the result of the last check, or NaN, and starts the next check. So a node that nobody asks does no
@@ -158,6 +166,9 @@ public final class Doctor implements NodeFeature {
         List<Finding> ofHost = Stream.of(
                         ofFiles,
                         FindingDetails.limit(watchers.findings()),
+                        sources.stream()
+                                .flatMap(source -> FindingDetails.limit(source.get()).stream())
+                                .toList(),
                         host.access()
                                 .map(each -> AccessFindings.of(host.name(), each, Instant.now()))
                                 .orElse(List.of()))

@@ -42,6 +42,9 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     /// Like [#catalogOpened].
     default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}
 
+    /// Precedes [#started]. Any thread can ask for the numbers.
+    default void consumersOpened(Supplier<ConsumerCounts> counts) {}
+
     /// Precedes [#started]. Any thread can ask for the numbers, which are NaN while they are unknown.
     default void doctorOpened(
             DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {}

@@ -44,6 +44,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     }
 
     @Override
+    public void consumersOpened(Supplier<ConsumerCounts> counts) {
+        first.consumersOpened(counts);
+        second.consumersOpened(counts);
+    }
+
+    @Override
     public void doctorOpened(
             DoubleSupplier failingWatchers, DoubleSupplier invalidFiles, DoubleSupplier deletionsRemembered) {
         first.doctorOpened(failingWatchers, invalidFiles, deletionsRemembered);

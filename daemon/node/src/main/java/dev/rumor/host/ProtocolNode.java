@@ -6,6 +6,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.links.KnownMembers;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.node.Node;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,10 @@ public class ProtocolNode {
     /// Empty for a script, which has no member list.
     public Optional<KnownMembers> knownMembers() {
         return Optional.of(node.knownMembers());
+    }
+
+    public Optional<Map<Origin, Long>> catchUpTarget() {
+        return node.catchUpTarget();
     }
 
     /// Why the log accepts no records, or an empty string.

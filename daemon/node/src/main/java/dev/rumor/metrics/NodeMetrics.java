@@ -2,6 +2,7 @@ package dev.rumor.metrics;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.client.wire.Library;
+import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
@@ -51,6 +52,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final ServiceMetrics services = new ServiceMetrics(meters);
     private final RolloutMetrics rollouts = new RolloutMetrics(meters);
     private final DoctorMetrics doctor = new DoctorMetrics(meters);
+    private final ConsumerMetrics consumers = new ConsumerMetrics(meters);
     private final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
@@ -126,6 +128,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     @Override
     public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
         rollouts.setSource(counts);
+    }
+
+    @Override
+    public void consumersOpened(Supplier<ConsumerCounts> counts) {
+        consumers.setSource(counts);
     }
 
     @Override

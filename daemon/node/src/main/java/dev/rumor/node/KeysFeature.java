@@ -12,9 +12,13 @@ import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.state.cluster.Contact;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,20 @@ record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) impleme
     @Override
     public void start() {
         host.node().knownMembers().ifPresent(lineage::start);
+        host.subscriptions().setEarlierRecords(this::earlierRecords);
+    }
+
+    /// The vector of a peer that is new itself says nothing about the cluster, so the node then waits for the keys. A
+    /// copied map has a vector too, which survives a restart before the records have arrived.
+    private Optional<Map<Origin, Long>> earlierRecords() {
+        Contact contact = keys.contact();
+        Optional<Map<Origin, Long>> ofPeer = host.node().catchUpTarget();
+        if (contact.isWaiting() && !contact.hasLostKeys() && (ofPeer.isEmpty() || contact.hasMetNewMember())) {
+            return Optional.empty();
+        }
+        Map<Origin, Long> numbers = new HashMap<>(keys.map().versionVector());
+        ofPeer.orElse(Map.of()).forEach((origin, number) -> numbers.merge(origin, number, Math::max));
+        return Optional.of(numbers);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.rumor.node;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.Callbacks;
+import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.RecordViews;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.ReadEvent;
@@ -8,9 +10,15 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.wire.ContactChanges;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -41,6 +49,7 @@ public final class ListenerSubscription implements AutoCloseable {
     private final Runnable closeReader;
     private final Executor callbacks;
     private volatile boolean closed;
+    private EmbeddedSession session;
 
     private ListenerSubscription(Runnable closeReader, Executor callbacks) {
         this.callbacks = callbacks;
@@ -127,6 +136,29 @@ public final class ListenerSubscription implements AutoCloseable {
             close();
             throw thrown;
         }
+    }
+
+    ListenerSubscription of(EmbeddedSession owner) {
+        session = owner;
+        return this;
+    }
+
+    /// Calls the listener when the node has no connection to another member, with the time since its last one, and with
+    /// an empty value when it has one again. The calls occur on another virtual thread, within about a second.
+    public void onContactChange(Consumer<Optional<Duration>> listener) {
+        ContactChanges contact = new ContactChanges();
+        contact.setListener(Objects.requireNonNull(listener, "listener"));
+        checkContact(contact);
+    }
+
+    private void checkContact(ContactChanges contact) {
+        Executor later = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Callbacks::startThread);
+        later.execute(() -> {
+            if (!closed && !session.isStopped()) {
+                contact.update(session.outOfContact());
+                checkContact(contact);
+            }
+        });
     }
 
     public boolean isClosed() {

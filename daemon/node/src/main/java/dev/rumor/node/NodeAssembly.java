@@ -1,6 +1,7 @@
 package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
+import dev.rumor.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.LoopQueryHost;
@@ -84,6 +85,9 @@ final class NodeAssembly {
         Optional<AccessFeature> accessFeature = newAccess(queries, keys);
         Optional<ClusterAccess> access = accessFeature.map(AccessFeature::access);
         Doctor doctor = newDoctor(queries, keys, access);
+        ConsumersFeature consumers = new ConsumersFeature(
+                host, name, keys.owned(), queries, options.services().dataDir(), log);
+        doctor.addFindings(consumers::findings);
         rollouts.connect(keys, services, queries);
         loadUsers(rollouts, keys, started);
 
@@ -95,6 +99,7 @@ final class NodeAssembly {
         features.add(rollouts);
         accessFeature.ifPresent(features::add);
         features.add(services);
+        features.add(consumers);
         features.addAll(further.apply(host));
 
         NodeRequests api = new NodeRequests(
@@ -104,6 +109,7 @@ final class NodeAssembly {
                 keys,
                 services,
                 rollouts,
+                consumers,
                 doctor,
                 access,
                 security,

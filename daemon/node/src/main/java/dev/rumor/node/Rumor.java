@@ -12,11 +12,14 @@ import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryPage;
@@ -33,6 +36,7 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
@@ -50,12 +54,14 @@ import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,7 +169,7 @@ public final class Rumor implements AutoCloseable {
         }));
     }
 
-    private static RumorException translate(NodeException failure) {
+    static RumorException translate(NodeException failure) {
         return RumorException.of(failure.code(), failure.getMessage());
     }
 
@@ -216,6 +222,8 @@ public final class Rumor implements AutoCloseable {
     /// Calls the consumer once for each new record. Records of the same origin arrive in their order. The node
     /// logs a warning if it deletes records before the consumer has received them.
     ///
+    /// On a new node, this method waits up to four seconds for another member, to learn which records are old.
+    ///
     /// If the consumer throws an exception, the subscription ends, and the exception goes to the uncaught
     /// exception handler.
     public ListenerSubscription subscribe(Consumer<ReceivedRecord> consumer) {
@@ -230,7 +238,11 @@ public final class Rumor implements AutoCloseable {
         Consumer<RecordRange> gaps = gap ->
                 node.log().warn("a subscriber missed records that were deleted before it received them: {}", gap);
         return ListenerSubscription.ofViews(
-                await(session.subscribe(ReadOptions.now(), false)), session.callbacks(), consumer, gaps);
+                        await(session.subscribe(ReadOptions.now(), TopicPatterns.ALL, false)),
+                        session.callbacks(),
+                        consumer,
+                        gaps)
+                .of(session);
     }
 
     /// Calls the listener for each record and gap. The options can contain a cursor from any node of the
@@ -246,9 +258,48 @@ public final class Rumor implements AutoCloseable {
     ///
     /// @throws RumorException if the node has stopped, or if the cursor is invalid
     public ListenerSubscription subscribe(ReadOptions options, Consumer<ReadEvent> listener) {
+        return subscribe(options, TopicPatterns.ALL, listener);
+    }
+
+    /// Like [#subscribe(ReadOptions, Consumer)], with only the records that match the patterns.
+    public ListenerSubscription subscribe(ReadOptions options, TopicPatterns topics, Consumer<ReadEvent> listener) {
         requireNonNull(listener, "listener");
+        requireNonNull(topics, "topics");
         return ListenerSubscription.ofRecords(
-                await(session.subscribe(requireNonNull(options, "options"), true)), session.callbacks(), listener);
+                        await(session.subscribe(requireNonNull(options, "options"), topics, true)),
+                        session.callbacks(),
+                        listener)
+                .of(session);
+    }
+
+    // --- consumers
+
+    /// Creates a consumer on this node, or continues it. [RecordConsumer#hasNext] returns false when the node stops.
+    ///
+    /// @throws RumorException if the consumer is new, and the node has never reached its cluster
+    public RecordConsumer consume(ConsumerOptions options) {
+        return new EmbeddedConsumer(session, requireNonNull(options, "options"));
+    }
+
+    /// See [dev.rumor.client.RumorClient#broadcastHandled].
+    public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
+        return throwIfInvalid(session.broadcastHandled(
+                requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(within, "within")));
+    }
+
+    /// See [dev.rumor.client.RumorClient#handling].
+    public CompletableFuture<Handling> handling(RecordId id) {
+        return forApplication(session.consumers().handling(requireNonNull(id, "id")));
+    }
+
+    /// See [dev.rumor.client.RumorClient#consumers].
+    public CompletableFuture<List<ConsumerStatus>> consumers(String host) {
+        return forApplication(session.consumers().list(requireNonNull(host, "host")));
+    }
+
+    /// See [dev.rumor.client.RumorClient#removeConsumer].
+    public CompletableFuture<List<String>> removeConsumer(String name, String host) {
+        return forApplication(session.consumers().remove(requireNonNull(name, "name"), requireNonNull(host, "host")));
     }
 
     // --- keys and values
@@ -324,9 +375,10 @@ public final class Rumor implements AutoCloseable {
     public ListenerSubscription watch(String prefix, String cursor, Consumer<KeyEvent> listener) {
         requireNonNull(listener, "listener");
         return ListenerSubscription.ofKeys(
-                await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)),
-                session.callbacks(),
-                listener);
+                        await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)),
+                        session.callbacks(),
+                        listener)
+                .of(session);
     }
 
     // --- history
@@ -601,7 +653,7 @@ public final class Rumor implements AutoCloseable {
     public ListenerSubscription watchService(String service, Consumer<List<ServiceInstance>> listener) {
         ServiceFollower watch = new ServiceFollower(
                 session.services(), requireNonNull(service, "service"), requireNonNull(listener, "listener"));
-        return ListenerSubscription.ofService(watch, Callbacks::startThread);
+        return ListenerSubscription.ofService(watch, Callbacks::startThread).of(session);
     }
 
     // --- the cluster
@@ -667,7 +719,7 @@ public final class Rumor implements AutoCloseable {
         return await(session.receipts(requireNonNull(id, "id")));
     }
 
-    private static <T> T await(CompletableFuture<T> result) {
+    static <T> T await(CompletableFuture<T> result) {
         try {
             return result.join();
         } catch (CompletionException e) {

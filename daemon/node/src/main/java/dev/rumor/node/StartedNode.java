@@ -78,6 +78,7 @@ final class StartedNode {
         observer.catalogOpened(session.services()::current);
         observer.keysOpened(host.api().keys()::writeCount);
         observer.rolloutsOpened(host.api()::rolloutCounts);
+        observer.consumersOpened(host.api().consumers()::counts);
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
         observer.doctorOpened(doctor::failingWatchers, doctor::invalidFiles, doctor::deletionsRemembered);
         observer.started(new RunningNode(

@@ -7,11 +7,13 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
@@ -106,6 +108,12 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         return inWindow(payload.length, wait, () -> super.broadcast(topic, payload, wait));
     }
 
+    @Override
+    public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
+        broadcasts.endBatch();
+        return super.broadcastHandled(topic, payload, within);
+    }
+
     /// A request that waits for other members takes no room, because it can remain open long after it was stored.
     private <T> CompletableFuture<T> inWindow(long bytes, Wait wait, Supplier<CompletableFuture<T>> request) {
         long cost = wait.isLocal() ? WriteWindow.OVERHEAD_BYTES + bytes : 0;
@@ -141,14 +149,15 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     }
 
     @Override
-    public CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, boolean needsCursors) {
+    public CompletableFuture<Batches<RecordBatch>> subscribe(
+            ReadOptions options, TopicPatterns topics, boolean needsCursors) {
         Consumer<LogReader> configure = reader -> {
             reader.setInProcess();
             if (!needsCursors) {
                 reader.disableCursors();
             }
         };
-        return start(answer -> records.read(options, true, configure, answer));
+        return start(answer -> records.subscribe(options, topics, configure, answer));
     }
 
     @Override
@@ -161,6 +170,11 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
                 Callbacks.startThread(task);
             }
         };
+    }
+
+    @Override
+    public boolean isStopped() {
+        return parts.consumers().isClosed();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
+import dev.rumor.api.Consumers;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
 import dev.rumor.api.JobWatch;
@@ -19,6 +20,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
 import dev.rumor.client.DoctorReport;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
@@ -30,6 +32,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
@@ -220,9 +223,24 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
+    public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, TopicPatterns topics, boolean follows) {
         Consumer<LogReader> configure = usesSuffixes ? LogReader::useSuffixes : reader -> {};
-        return query(answer -> records.read(options, follows, configure, answer), maxWait);
+        return query(answer -> records.read(options, topics, follows, configure, answer), maxWait);
+    }
+
+    @Override
+    public Optional<Duration> outOfContact() {
+        return parts.outOfContact();
+    }
+
+    @Override
+    public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
+        return new ConsumerRequests(this).broadcast(topic, payload, within);
+    }
+
+    @Override
+    public Consumers consumers() {
+        return new ConsumerRequests(this);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
+import dev.rumor.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeLoop;
@@ -23,6 +24,7 @@ import org.slf4j.Logger;
 
 /// The parts of a running node that all its sessions share.
 ///
+/// @param consumers belongs to the event loop
 /// @param doctor belongs to the event loop, unless a method says otherwise
 /// @param access empty without security; belongs to the event loop
 /// @param security null if the node does not use security
@@ -34,6 +36,7 @@ public record NodeRequests(
         KeyValues keys,
         ServiceEngine services,
         LocalRollouts rollouts,
+        ConsumersFeature consumers,
         Doctor doctor,
         Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,

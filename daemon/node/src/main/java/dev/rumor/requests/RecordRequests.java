@@ -10,6 +10,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The requests of one client for records.
@@ -49,23 +51,51 @@ record RecordRequests(NodeRequests parts, Principal client) {
 
     /// @param configure is called on the event loop, before the reader returns a batch
     void read(
-            ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
-        Checks.allow(client.rights().readDenial(options.topic()));
+            ReadOptions options,
+            TopicPatterns topics,
+            boolean follows,
+            Consumer<LogReader> configure,
+            Answer<Batches<RecordBatch>> answer) {
+        Checks.allow(readDenial(options, topics));
+        whenStartIsKnown(options.from(), answer, () -> {
+            if (parts.subscriptions().lacksNow(options.from())) {
+                throw parts.keys().whyNotReady().orElseGet(NodeException::notSynchronised);
+            }
+            open(options, topics, follows, configure, answer);
+        });
+    }
+
+    /// An application can subscribe before it starts the seed of its node, so this request must not need one.
+    void subscribe(
+            ReadOptions options,
+            TopicPatterns topics,
+            Consumer<LogReader> configure,
+            Answer<Batches<RecordBatch>> answer) {
+        whenStartIsKnown(options.from(), answer, () -> open(options, topics, true, configure, answer));
+    }
+
+    void whenStartIsKnown(String from, Answer<?> answer, Runnable action) {
+        answer.runOnLoop(() -> parts.subscriptions().whenCursorIsKnown(from, () -> answer.run(_ -> action.run())));
+    }
+
+    private void open(
+            ReadOptions options,
+            TopicPatterns topics,
+            boolean follows,
+            Consumer<LogReader> configure,
+            Answer<Batches<RecordBatch>> answer) {
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
-        Consumer<Answer<Batches<RecordBatch>>> open = same -> {
-            LogReader reader = Checks.parse(() -> parts.subscriptions()
-                    .open(
-                            options.from(),
-                            options.topic(),
-                            limit,
-                            follows,
-                            topic -> client.rights().mayRead(topic)));
-            configure.accept(reader);
-            new ClientStream<RecordBatch>(
-                            reader::next, () -> client.rights().readDenial(options.topic()), reader::close)
-                    .passTo(answer);
-        };
-        answer.runOnLoop(() -> parts.subscriptions().whenCursorIsKnown(options.from(), () -> answer.run(open)));
+        Predicate<String> selected =
+                topic -> topics.matches(topic) && client.rights().mayRead(topic);
+        LogReader reader = Checks.parse(
+                () -> parts.subscriptions().open(options.from(), options.topic(), limit, follows, selected));
+        configure.accept(reader);
+        new ClientStream<RecordBatch>(reader::next, () -> readDenial(options, topics), reader::close).passTo(answer);
+    }
+
+    private Optional<String> readDenial(ReadOptions options, TopicPatterns topics) {
+        Rights rights = client.rights();
+        return rights.readDenial(options.topic()).or(() -> TopicRights.denialOfSome(rights, topics));
     }
 
     void find(RecordId id, Answer<ReceivedRecord> answer) {
@@ -96,7 +126,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
                 answer, () -> parts.handler().requestReceipts(origin, id.number(), answer.then(received)));
     }
 
-    private static NodeException notKnown(String text, RecordId id) {
+    static NodeException notKnown(String text, RecordId id) {
         return new NodeException(ErrorCode.NOT_KNOWN, text + ApiMapper.describe(id));
     }
 }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.host.NodeObserver;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +55,18 @@ public final class TestNodes implements AutoCloseable {
         Rumor node = starter.start(merged, observer);
         all.add(node);
         return node;
+    }
+
+    /// Starts a node with a subdirectory of its name.
+    ///
+    /// @param settings alternating names and values
+    public Rumor startDurable(String name, Path directory, String... settings) throws IOException {
+        Map<String, String> all = new HashMap<>(
+                Map.of("ephemeral", "false", "data-dir", directory.resolve(name).toString()));
+        for (int k = 0; k < settings.length; k += 2) {
+            all.put(settings[k], settings[k + 1]);
+        }
+        return start(name, all).ready().join();
     }
 
     /// Starts n1, n2 and n3, and waits until all of them are active members and connected to each other.

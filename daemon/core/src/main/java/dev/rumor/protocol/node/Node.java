@@ -55,6 +55,8 @@ import dev.rumor.protocol.writing.WriteThrottle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -619,6 +621,11 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// Why the log accepts no records, or an empty string.
     public String diskProblem() {
         return disk.problemOfLog();
+    }
+
+    /// See [AntiEntropy#catchUpTarget].
+    public Optional<Map<Origin, Long>> catchUpTarget() {
+        return antiEntropy.catchUpTarget();
     }
 
     public KnownMembers knownMembers() {

@@ -154,9 +154,13 @@ public final class MemberQueries {
         }
 
         void awaitAll() {
-            awaited.add(self().name());
+            if (question.concerns(self().name())) {
+                awaited.add(self().name());
+            }
             for (MemberStatus each : members()) {
-                if (canAnswer(each) && question.topic().isKnownTo(each.member())) {
+                if (canAnswer(each)
+                        && question.topic().isKnownTo(each.member())
+                        && question.concerns(each.member().name())) {
                     awaited.add(each.member().name());
                     hasIndirectMembers |= each.reachability() == Reachability.INDIRECT;
                 }

@@ -17,14 +17,18 @@ final class QueryRoutes {
     /// Further queries get no answer, so their senders report this member as unknown.
     static final int MAX_QUERIES = 1_024;
 
+    /// Each broadcast that waits for consumers asks a question, so these have a limit of their own.
+    static final int MAX_HANDLING_QUERIES = 32_768;
+
     private static final long OWN = -1;
 
-    private record Source(long link, long nanos) {}
+    private record Source(long link, long nanos, boolean isHandling) {}
 
     private final Supplier<List<Long>> links;
     private final BiConsumer<List<Long>, Message> send;
     private final LongSupplier clock;
     private final SequencedMap<Long, Source> sources = new LinkedHashMap<>();
+    private int handlingQueries;
 
     /// @param links those whose peers know these messages
     /// @param clock monotonic nanoseconds
@@ -36,17 +40,20 @@ final class QueryRoutes {
 
     void start(Query query) {
         expire();
-        sources.put(query.id(), new Source(OWN, clock.getAsLong()));
+        add(query, OWN);
         send.accept(links.get(), query);
     }
 
     /// Forwards a new query, and returns whether this node has to answer it.
     boolean accept(long link, Query query) {
         expire();
-        if (sources.size() >= MAX_QUERIES || sources.containsKey(query.id())) {
+        boolean isFull = isHandling(query)
+                ? handlingQueries >= MAX_HANDLING_QUERIES
+                : sources.size() - handlingQueries >= MAX_QUERIES;
+        if (isFull || sources.containsKey(query.id())) {
             return false;
         }
-        sources.put(query.id(), new Source(link, clock.getAsLong()));
+        add(query, link);
         if (query.hopsLeft() > 0) {
             send.accept(
                     links.get().stream().filter(each -> each != link).toList(),
@@ -68,10 +75,20 @@ final class QueryRoutes {
         return true;
     }
 
+    private void add(Query query, long link) {
+        if (sources.putIfAbsent(query.id(), new Source(link, clock.getAsLong(), isHandling(query))) == null) {
+            handlingQueries += isHandling(query) ? 1 : 0;
+        }
+    }
+
+    private static boolean isHandling(Query query) {
+        return query.topic() == Question.Topic.HANDLING.ordinal();
+    }
+
     private void expire() {
         long oldest = clock.getAsLong() - MemberQueries.MAX_WAIT.toNanos();
         while (!sources.isEmpty() && sources.firstEntry().getValue().nanos - oldest < 0) {
-            sources.pollFirstEntry();
+            handlingQueries -= sources.pollFirstEntry().getValue().isHandling ? 1 : 0;
         }
     }
 }

@@ -14,7 +14,9 @@ public interface Question {
         CLIENTS(4),
         TURN(5),
         FORGET(5),
-        ACCESS(5);
+        ACCESS(5),
+        HANDLING(6),
+        CONSUMERS(6);
 
         private final ClusterVersion since;
 
@@ -29,6 +31,11 @@ public interface Question {
     }
 
     Topic topic();
+
+    /// Whether to wait for the answer of this member. At least one present member must be concerned.
+    default boolean concerns(String member) {
+        return true;
+    }
 
     /// Is called at the start of each round.
     byte[] content();

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -382,6 +383,12 @@ public final class AntiEntropy implements Timed {
         if (vector.isComplete() && hasAll && (catchUp == null || missing.size() < catchUp.size())) {
             catchUp = missing;
         }
+    }
+
+    /// The last record of each origin that a complete peer had when they met, unless this node has it. Empty before
+    /// they have met.
+    public Optional<Map<Origin, Long>> catchUpTarget() {
+        return Optional.ofNullable(catchUp).map(LinkedHashMap::new);
     }
 
     /// Whether this node has stored all records that a complete peer had when they met.

@@ -7,7 +7,6 @@ import dev.rumor.wire.records.RecordScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Selects records up to the maximum size of a batch.
@@ -16,7 +15,7 @@ final class BatchBuilder {
     static final int MAX_BYTES = 256 << 10;
 
     private final Supplier<String> cursor;
-    private final Predicate<String> topics;
+    private final RecordFilter filter;
     private final long maxRecords;
     private final long maxBytes;
     private final List<EncodedRecords.Range> ranges = new ArrayList<>(1);
@@ -31,9 +30,9 @@ final class BatchBuilder {
     private boolean full;
 
     /// @param cursor returns the reader's position; called before the first record is added
-    BatchBuilder(Supplier<String> cursor, Predicate<String> topics, long maxRecords, long maxBytes) {
+    BatchBuilder(Supplier<String> cursor, RecordFilter filter, long maxRecords, long maxBytes) {
         this.cursor = cursor;
-        this.topics = topics;
+        this.filter = filter;
         this.maxRecords = maxRecords;
         this.maxBytes = maxBytes;
     }
@@ -42,16 +41,23 @@ final class BatchBuilder {
     ///
     /// @return the number of the last record that was added or skipped
     long add(Run run, long after) {
+        if (filter.isOld().test(run)) {
+            return run.end().number();
+        }
         int sizeBefore = size;
         long passed = run.end().number();
         long first = 0;
         long last = after;
         RecordScanner scanner = new RecordScanner(run);
         while (scanner.moveAfter(after)) {
-            if (!topics.test(scanner.topic())) {
+            if (!filter.topics().test(scanner.topic())) {
                 addRange(run, first, last);
                 first = 0;
             } else if (reserve(scanner.size())) {
+                if (scanner.number() != last + 1) { // writes of keys lie between
+                    addRange(run, first, last);
+                    first = 0;
+                }
                 last = scanner.number();
                 first = first == 0 ? last : first;
             } else {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 /// The records of a batch. All readers share the bytes of the runs, and each one decodes its records on the thread
 /// that reads this list.
 public final class EncodedRecords extends AbstractList<ReceivedRecord> implements RecordViews {
-    /// The readable records of a run from `first` up to and including `last`.
-    record Range(Run run, long first, long last) {}
+    /// Consecutive records of a run from `first` up to and including `last`.
+    public record Range(Run run, long first, long last) {}
 
     private final List<Range> ranges;
     private final int size;
@@ -24,6 +24,10 @@ public final class EncodedRecords extends AbstractList<ReceivedRecord> implement
     EncodedRecords(List<Range> ranges, int size) {
         this.ranges = ranges;
         this.size = size;
+    }
+
+    public List<Range> ranges() {
+        return ranges;
     }
 
     @Override

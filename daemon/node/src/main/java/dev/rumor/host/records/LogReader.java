@@ -8,10 +8,10 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /// Reads all records after a cursor once, in the order of [RecordMerger]. With `follows`, it then continues with
 /// new records as they arrive.
@@ -39,7 +39,7 @@ public final class LogReader implements AutoCloseable {
     private final Subscriptions subscriptions;
     private final ReaderPosition position;
     private final RecordMerger merger;
-    private final Predicate<String> topics;
+    private final RecordFilter filter;
     private final boolean follows;
     private long remaining;
     private BatchBuilder batch;
@@ -61,19 +61,14 @@ public final class LogReader implements AutoCloseable {
     private boolean paused;
     private boolean closed;
 
-    LogReader(
-            Subscriptions subscriptions,
-            ReaderPosition position,
-            Predicate<String> topics,
-            long limit,
-            boolean follows) {
+    LogReader(Subscriptions subscriptions, ReaderPosition position, RecordFilter filter, long limit, boolean follows) {
         this.subscriptions = subscriptions;
         this.position = position;
         this.merger = new RecordMerger(position);
-        this.topics = topics;
+        this.filter = filter;
         this.follows = follows;
         this.remaining = limit;
-        this.batch = new BatchBuilder(this::cursor, topics, limit, BatchBuilder.MAX_BYTES);
+        this.batch = new BatchBuilder(this::cursor, filter, limit, BatchBuilder.MAX_BYTES);
         position.onManyNewOrigins(this::keepCursorsShort);
     }
 
@@ -112,6 +107,17 @@ public final class LogReader implements AutoCloseable {
     /// Replaces long cursors with suffixes. Call this on the event loop, before the first batch.
     public void useSuffixes() {
         position.useSuffixes();
+    }
+
+    /// The position of each origin that has changed since the last call. Call this in the receiver of each batch of a
+    /// reader from [Subscriptions#follow].
+    public Map<Origin, Long> takeProgress() {
+        return position.takeProgress();
+    }
+
+    /// Whether the reader has passed all records of the node. Call this on the event loop.
+    public boolean isAtEnd() {
+        return position.isDone();
     }
 
     /// If the reader waits for this run, adds the run to the next batch without reading it from the log.
@@ -293,7 +299,7 @@ public final class LogReader implements AutoCloseable {
         remaining -= batch.size();
         readBytes = 0;
         RecordBatch next = batch.build(remaining == 0 || position.isDone() && !follows);
-        batch = new BatchBuilder(this::cursor, topics, remaining, maxBatchBytes());
+        batch = new BatchBuilder(this::cursor, filter, remaining, maxBatchBytes());
         reduceMemory();
         if (next.isLast()) {
             subscriptions.remove(this);

@@ -98,6 +98,11 @@ public final class ReadableLogs {
         return storedUpTo == null ? removals.size() >= KEPT_REMOVALS : storedUpTo >= upTo;
     }
 
+    /// Whether this node has no record of a former member, and will never receive those up to this number.
+    boolean isGone(Origin origin, long upTo) {
+        return last(origin) == 0 && !members.contains(origin) && isClosed(origin, upTo);
+    }
+
     boolean isInMemberList(Origin origin) {
         return members.contains(origin) || removals.containsKey(origin);
     }

@@ -49,11 +49,24 @@ final class ReaderPosition {
     /// The numbers that have changed since the last [#encode].
     private Map<Origin, Long> advanced = new LinkedHashMap<>();
 
+    /// The numbers that have changed since the last [#takeProgress]; null before its first call.
+    private Map<Origin, Long> progress;
+
     /// @param isCursor whether the reader has received records before, so that it gets a gap for all records
     ///     that are missing; otherwise it starts at the oldest available record of a new origin
     ReaderPosition(Map<Origin, Long> numbers, boolean isCursor) {
         this.numbers = new HashMap<>(numbers);
         this.isCursor = isCursor;
+    }
+
+    Map<Origin, Long> takeProgress() {
+        Map<Origin, Long> taken = progress == null ? Map.of() : progress;
+        progress = new HashMap<>();
+        return taken;
+    }
+
+    ReaderStart toStart() {
+        return new ReaderStart(new HashMap<>(numbers), new HashMap<>(unknown));
     }
 
     void useSuffixes() {
@@ -156,6 +169,9 @@ final class ReaderPosition {
             manyNewOrigins.run();
         }
         advanced.put(origin, numbers.merge(origin, number, Math::max));
+        if (progress != null) {
+            progress.put(origin, number(origin));
+        }
         Unread rest = unread.remove(origin);
         if (rest != null) {
             extend(origin, rest.upTo);
@@ -188,5 +204,8 @@ final class ReaderPosition {
         unread.remove(origin);
         unchecked.remove(origin);
         advanced.remove(origin);
+        if (progress != null) {
+            progress.remove(origin);
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.rumor.wire.records.CursorCodec;
 import dev.rumor.wire.records.Format1Cursor;
 import dev.rumor.wire.records.RecordCodec;
 import dev.rumor.wire.records.StoredRecord;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,9 @@ public final class Subscriptions {
     private static final long CURSOR_CHECK_MILLIS = 50;
     private static final int MAX_CURSOR_CHECKS = 100;
 
+    /// Ends before the time limit of an HTTP request, so that the client learns the reason.
+    private static final int MAX_NOW_CHECKS = 80;
+
     private final CursorCodec cursorCodec;
     private final Store store;
     private final ScheduledExecutorService loop;
@@ -61,6 +65,12 @@ public final class Subscriptions {
     private RetiredOrigins lastRetired = RetiredOrigins.NONE;
     private BooleanSupplier isMapCurrent = () -> false;
 
+    private Supplier<Optional<Map<Origin, Long>>> earlierRecords = () -> Optional.of(Map.of());
+
+    /// Null if there is none.
+    private LogHolder holder;
+
+    private boolean isAgeTurn;
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
@@ -79,6 +89,32 @@ public final class Subscriptions {
     public void setRetiredOrigins(Supplier<RetiredOrigins> source, BooleanSupplier isCurrent) {
         retired = source;
         isMapCurrent = isCurrent;
+    }
+
+    /// @param source returns the last record of each origin that is known to exist elsewhere. The result is empty while
+    ///     a new node has not met its cluster
+    public void setEarlierRecords(Supplier<Optional<Map<Origin, Long>>> source) {
+        earlierRecords = source;
+    }
+
+    public void setHolder(LogHolder newHolder) {
+        holder = newHolder;
+    }
+
+    /// Whether a reader with this start would take the old records of the cluster for new ones.
+    public boolean lacksNow(String from) {
+        return from.equals(FROM_NOW) && earlierRecords.get().isEmpty();
+    }
+
+    /// For each origin, the last record that is not new.
+    public Map<Origin, Long> now() {
+        Map<Origin, Long> numbers = logs.newest();
+        earlierRecords.get().orElse(Map.of()).forEach((origin, number) -> {
+            if (number > logs.last(origin) && !logs.isGone(origin, number)) {
+                numbers.put(origin, number);
+            }
+        });
+        return numbers;
     }
 
     /// Also removes the origins of deleted lists from the readers, whose cursors would otherwise name them.
@@ -103,17 +139,62 @@ public final class Subscriptions {
     /// @throws MalformedException with a sentence for the user if the cursor is invalid
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
             throws MalformedException {
+        Predicate<String> topics = topic.map(only -> mayRead.and(only::equals)).orElse(mayRead);
+        RecordFilter filter = lacksNow(from) ? new RecordFilter(topics, new OldRuns()) : RecordFilter.of(topics);
+        return open(position(from), filter, limit, follow);
+    }
+
+    /// For a reader from now that cannot wait until the node has met its cluster. The records that the cluster has at
+    /// that meeting are old, except those that were written after the reader had started.
+    private final class OldRuns implements Predicate<Run> {
+
+        private final long startMillis = System.currentTimeMillis();
+
+        /// Null until the meeting.
+        private Map<Origin, Long> atMeeting;
+
+        @Override
+        public boolean test(Run run) {
+            atMeeting = atMeeting == null && !lacksNow(FROM_NOW) ? now() : atMeeting;
+            return RecordFilter.isBefore(run, startMillis)
+                    && (atMeeting == null || run.end().number() <= atMeeting.getOrDefault(run.origin(), 0L));
+        }
+    }
+
+    private ReaderPosition position(String from) throws MalformedException {
         if (!refusal.isEmpty()) {
             throw new NodeException(ErrorCode.NOT_READY, refusal);
         }
-        ReaderPosition position = switch (from) {
+        return switch (from) {
             case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
-            case FROM_NOW -> new ReaderPosition(withClosedLogs(logs.newest()), false);
+            case FROM_NOW -> new ReaderPosition(withClosedLogs(now()), false);
             default -> decode(from);
         };
+    }
+
+    /// The position at which [#open] would start, for [#follow].
+    ///
+    /// @throws MalformedException with a sentence for the user if the cursor is invalid
+    public ReaderStart resolve(String from) throws MalformedException {
+        ReaderStart start = position(from).toStart();
+        start.position().entrySet().removeIf(each -> logs.isGone(each.getKey(), each.getValue()));
+        return start;
+    }
+
+    /// Opens a reader without an end, which reports its [progress][LogReader#takeProgress].
+    public LogReader follow(ReaderStart start, RecordFilter filter) {
+        ReaderPosition position = new ReaderPosition(withClosedLogs(new HashMap<>(start.position())), true);
+        position.takeProgress();
+        start.missing().forEach((origin, upTo) -> {
+            position.setUnknown(origin, upTo);
+            position.extend(origin, upTo);
+        });
+        return open(position, filter, Long.MAX_VALUE, true);
+    }
+
+    private LogReader open(ReaderPosition position, RecordFilter filter, long limit, boolean follow) {
         logs.newest().forEach(position::extend);
-        LogReader reader = new LogReader(
-                this, position, topic.map(only -> mayRead.and(only::equals)).orElse(mayRead), limit, follow);
+        LogReader reader = new LogReader(this, position, filter, limit, follow);
         if (!closed) {
             readers.add(reader);
             readers.forEach(LogReader::reduceMemory);
@@ -160,13 +241,13 @@ public final class Subscriptions {
     }
 
     /// Runs the action when [#open] can use this cursor, or after a few seconds. A node that is starting or joining
-    /// can lack a list of removed origins.
+    /// can lack a list of removed origins, or [not know][#lacksNow] which records are new.
     public void whenCursorIsKnown(String from, Runnable action) {
-        whenCursorIsKnown(from, action, MAX_CURSOR_CHECKS);
+        whenCursorIsKnown(from, action, from.equals(FROM_NOW) ? MAX_NOW_CHECKS : MAX_CURSOR_CHECKS);
     }
 
     private void whenCursorIsKnown(String from, Runnable action, int checks) {
-        if (checks == 0 || closed || !lacksList(from)) {
+        if (checks == 0 || closed || !lacksNow(from) && !lacksList(from)) {
             action.run();
         } else {
             loop.schedule(
@@ -184,7 +265,19 @@ public final class Subscriptions {
 
     /// Reads a single record. The result is empty if the record is not stored, or not available to readers yet.
     public CompletableFuture<Optional<StoredRecord>> find(Origin origin, long number) {
-        CompletableFuture<Optional<StoredRecord>> found = new CompletableFuture<>();
+        return findRun(origin, number).thenApply(run -> run.flatMap(found -> recordOf(found, number)));
+    }
+
+    /// Empty if the record is no broadcast.
+    public static Optional<StoredRecord> recordOf(Run run, long number) {
+        return RecordCodec.readableRecords(run).stream()
+                .filter(record -> record.number() == number)
+                .findFirst();
+    }
+
+    /// Like [#find], for the run that contains the record.
+    public CompletableFuture<Optional<Run>> findRun(Origin origin, long number) {
+        CompletableFuture<Optional<Run>> found = new CompletableFuture<>();
         long last = logs.last(origin);
         if (number > last) {
             found.complete(Optional.empty());
@@ -196,8 +289,8 @@ public final class Subscriptions {
                 last,
                 1,
                 runs -> found.complete(runs.stream()
-                        .flatMap(run -> RecordCodec.readableRecords(run).stream())
-                        .filter(record -> record.number() == number)
+                        .filter(run ->
+                                run.first() <= number && number <= run.end().number())
                         .findFirst()));
         return found;
     }
@@ -238,16 +331,33 @@ public final class Subscriptions {
         }
     }
 
-    /// Keeps the records that subscribers in this process have not read yet, until the log is almost full.
+    /// Keeps the records that consumers, and subscribers in this process, have not passed yet, until the log is almost
+    /// full.
     public Effect.Trim limit(Effect.Trim trim, ProtocolNode node) {
         Effect.Trim read = trim.limitedTo(this::lastReadInProcess);
-        if (read.equals(trim)) {
+        Effect.Trim released = holder == null ? read : keepHeld(read);
+        if (released.equals(trim)) {
             return trim;
         }
         Settings.Retention limits = node.settings().retention();
-        return node.status().bytes() <= limits.almostFullBytes()
-                ? read
-                : new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
+        long bytes = node.status().bytes();
+        if (bytes > limits.almostFullBytes()) {
+            return new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
+        }
+        // The limit of age also applies to held records. A trim has one list of records, so the limits take turns.
+        isAgeTurn = trim.maxAgeMillis() > 0 && !released.equals(read) && (!isAgeTurn || bytes <= limits.bytes());
+        return isAgeTurn ? new Effect.Trim(read.removable(), limits.almostFullBytes(), trim.maxAgeMillis()) : released;
+    }
+
+    /// A purge marks its records as expired.
+    private Effect.Trim keepHeld(Effect.Trim trim) {
+        List<Effect.Removable> released = trim.removable().stream()
+                .map(each -> each.isExpired()
+                        ? each
+                        : new Effect.Removable(
+                                each.origin(), Math.min(each.upTo(), holder.releasedUpTo(each.origin()))))
+                .toList();
+        return new Effect.Trim(released, trim.maxBytes(), trim.maxAgeMillis());
     }
 
     private long lastReadInProcess(Origin origin) {
@@ -260,13 +370,20 @@ public final class Subscriptions {
     public void recordsMoved(Effect.MoveRecords effect) {
         logs.moved(effect);
         readers.forEach(each -> each.move(effect.from(), effect.after().number(), effect.to()));
+        if (holder != null) {
+            holder.moved(effect.from(), effect.after().number(), effect.to());
+        }
     }
 
     public void logForgotten(Origin origin) {
+        long last = logs.last(origin);
         logs.forgotten(origin);
         Long end = readers.isEmpty() ? null : retired().ends().get(origin);
         boolean isRetired = end != null && logs.isClosed(origin, end);
         readers.forEach(each -> each.remove(origin, isRetired));
+        if (holder != null) {
+            holder.forgotten(origin, last);
+        }
     }
 
     private void scheduleHeartbeat() {

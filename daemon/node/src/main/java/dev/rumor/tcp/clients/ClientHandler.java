@@ -2,6 +2,7 @@ package dev.rumor.tcp.clients;
 
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
+import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.NodeApi;
 import dev.rumor.api.NodeException;
@@ -10,6 +11,7 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RevertProgress;
@@ -216,7 +218,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
-        hasWritten = request instanceof Request.Broadcast || request instanceof Request.Write;
+        hasWritten = request instanceof Request.Broadcast
+                || request instanceof Request.Handled
+                || request instanceof Request.Write;
         serve(request.id(), request, frame.readableBytes());
         transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
         updateReading();
@@ -226,9 +230,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         switch (request) {
             case Request.Call<?, ?> call -> perform(call);
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
+            case Request.Handled handled -> broadcast(handled, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Write write -> write(write);
             case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
-            case Request.Read _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
+            case Request.Read _, Request.Consume _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
                 reads.add(request);
                 readQueue.add(this::continueRead);
             }
@@ -272,6 +277,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         await(
                 stored,
                 result -> reply.complete(new Reply.Accepted(id, result, wait)),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void broadcast(Request.Handled request, OrderedReply reply) {
+        long id = request.id();
+        await(
+                session.broadcastHandled(request.topic(), request.payload(), request.within()),
+                result -> reply.complete(new Reply.Handled(id, result)),
                 failure -> reply.complete(failed(id, failure)));
     }
 
@@ -451,10 +464,27 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
             open(
                     read.id(),
-                    reading.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
+                    reading.read(
+                            new ReadOptions(read.from(), read.topic(), read.limit()), read.topics(), read.follows()),
                     UnaryOperator.identity(),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
+        } else if (reads.peek() instanceof Request.Consume(long id, ConsumerOptions options, long number)) {
+            open(
+                    id,
+                    session.consumers().open(options, number),
+                    UnaryOperator.identity(),
+                    stream -> requestRecords(id, stream));
         }
+    }
+
+    private void requestRecords(long id, ConsumerStream consumer) {
+        consumer.next(batch -> post(() -> {
+            if (batch.isLast()) {
+                sendBatch(failed(id, consumer.endReason()), true);
+            } else {
+                sendRecords(id, batch);
+            }
+        }));
     }
 
     /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
@@ -482,14 +512,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 });
     }
 
-    private <T> void open(
-            long id, CompletableFuture<Batches<T>> opened, UnaryOperator<Batches<T>> wrap, Consumer<Batches<T>> next) {
+    private <B extends Batches<?>> void open(
+            long id, CompletableFuture<B> opened, UnaryOperator<B> wrap, Consumer<B> next) {
         opening = opened;
         await(
                 opened,
                 batches -> {
                     stream = batches;
-                    Batches<T> wrapped = wrap.apply(batches);
+                    B wrapped = wrap.apply(batches);
                     requestBatch = () -> next.accept(wrapped);
                     requestBatch.run();
                 },
@@ -534,7 +564,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void sendRecords(long id, RecordBatch batch) {
-        Reply reply = new Reply.Records(id, batch);
+        Reply reply = new Reply.Records(id, batch, session.outOfContact());
         if (batch.records().size() <= MAX_RECORDS_ON_LOOP) {
             sendBatch(reply, batch.isLast());
             return;

@@ -7,12 +7,15 @@ import com.google.protobuf.WireFormat;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
+import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.wire.RequestLimits;
@@ -36,6 +39,7 @@ import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.records.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,6 +60,7 @@ public final class ClientCodec {
     private static final FieldLimits LIMITS = ServiceCodec.addLimits(
                     ClientOperations.addLimits(WatchCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor()))))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
+            .with(ReadRequest.getDescriptor(), ReadRequest.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
     /// Decodes a frame without its length prefix. The result does not refer to the buffer. An invalid request
@@ -71,7 +76,10 @@ public final class ClientCodec {
         }
         long id = request.getId();
         return switch (request.getAskedCase()) {
-            case BROADCAST -> broadcast(id, request.getBroadcast());
+            case BROADCAST ->
+                request.getBroadcast().getHandledWithinMs() == 0
+                        ? broadcast(id, request.getBroadcast())
+                        : handled(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
             case VERSIONS -> versions(id, request.getVersions());
             case BACKUP -> new Request.Backup(id);
@@ -144,6 +152,15 @@ public final class ClientCodec {
                 id, new Run.Draft(encoded), topics, largestBytes, largest, wait, request.getStopAfterFailure());
     }
 
+    private static Request handled(long id, BroadcastRequest request) {
+        if (request.getRecordsCount() != 1 || request.hasWait() || request.getStopAfterFailure()) {
+            return invalid(id, "handled_within_ms needs one record, and neither wait nor stop_after_failure", 0);
+        }
+        NewRecord record = request.getRecords(0);
+        Duration within = Duration.ofMillis(Integer.toUnsignedLong(request.getHandledWithinMs()));
+        return new Request.Handled(id, record.getTopic(), record.getPayload().toByteArray(), within);
+    }
+
     private static Request write(long id, WriteRequest request) {
         int count = request.getChangesCount();
         if (count == 0) {
@@ -179,7 +196,23 @@ public final class ClientCodec {
     private static Request read(long id, ReadRequest request) {
         Optional<String> topic = request.hasTopic() ? Optional.of(request.getTopic()) : Optional.empty();
         long limit = request.getLimit() <= 0 ? Long.MAX_VALUE : request.getLimit();
-        return new Request.Read(id, request.getAfter(), topic, limit, request.getFollow(), request.getCursorSuffixes());
+        try {
+            return request.hasConsumer()
+                    ? new Request.Consume(
+                            id,
+                            ConsumerMapper.options(request),
+                            request.getConsumer().getConnection())
+                    : new Request.Read(
+                            id,
+                            request.getAfter(),
+                            topic,
+                            ConsumerMapper.topics(request),
+                            limit,
+                            request.getFollow(),
+                            request.getCursorSuffixes());
+        } catch (IllegalArgumentException invalid) {
+            return invalid(id, invalid.getMessage(), 0);
+        }
     }
 
     static Request invalid(long id, String text, int record) {
@@ -247,7 +280,18 @@ public final class ClientCodec {
             case Reply.Service service ->
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
-            case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
+            case Reply.Records records -> {
+                message.setRead(ProtobufMapper.toProtobuf(records.batch()));
+                records.outOfContact()
+                        .ifPresent(time -> message.getReadBuilder().setOutOfContactMs(time.toMillis()));
+            }
+            case Reply.Handled(long _, Handling handling) ->
+                message.getBroadcastBuilder()
+                        .setOrigin(handling.id().origin())
+                        .setFirst(handling.id().number())
+                        .setCount(1)
+                        .setReached(handling.isHandled())
+                        .setHandling(ConsumerMapper.resultsToProtobuf(handling.consumers()));
             case Reply.Versions versions ->
                 message.setVersions(ProtobufMapper.toProtobuf(versions.versions()))
                         .getVersionsBuilder()

@@ -13,7 +13,11 @@ final class ClientOperations {
 
     /// The first operation that selects a request decodes it.
     static final List<ClientOperation<?, ?>> ALL = Stream.of(
-                    ClusterOperations.ALL, KeyOperations.ALL, RolloutOperations.ALL, AccessOperations.ALL)
+                    ClusterOperations.ALL,
+                    KeyOperations.ALL,
+                    RolloutOperations.ALL,
+                    AccessOperations.ALL,
+                    ConsumerOperations.ALL)
             .flatMap(List::stream)
             .toList();
 

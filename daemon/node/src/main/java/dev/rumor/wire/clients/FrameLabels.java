@@ -15,6 +15,8 @@ public final class FrameLabels {
     private static final Map<Class<? extends Request>, String> REQUESTS = Map.ofEntries(
             Map.entry(Request.Broadcast.class, "broadcast"),
             Map.entry(Request.Read.class, "read"),
+            Map.entry(Request.Consume.class, "consume"),
+            Map.entry(Request.Handled.class, "broadcast"),
             Map.entry(Request.Write.class, "write"),
             Map.entry(Request.Get.class, "get"),
             Map.entry(Request.Watch.class, "watch"),
@@ -32,6 +34,7 @@ public final class FrameLabels {
     private static final Map<Class<? extends Reply>, String> REPLIES = Map.ofEntries(
             Map.entry(Reply.Failed.class, "failed"),
             Map.entry(Reply.Accepted.class, "accepted"),
+            Map.entry(Reply.Handled.class, "handled"),
             Map.entry(Reply.Backup.class, "backup"),
             Map.entry(Reply.Written.class, "written"),
             Map.entry(Reply.Purged.class, "purged"),

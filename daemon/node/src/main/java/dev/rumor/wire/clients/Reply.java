@@ -3,6 +3,7 @@ package dev.rumor.wire.clients;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RevertReport;
@@ -12,6 +13,7 @@ import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.proto.client.v2.ClientReply;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -117,7 +119,10 @@ public sealed interface Reply {
     record Catalog(long id, CatalogBatch batch) implements Reply {}
 
     /// A part of the answer to a read.
-    record Records(long id, RecordBatch batch) implements Reply {}
+    record Records(long id, RecordBatch batch, Optional<Duration> outOfContact) implements Reply {}
+
+    /// The node has stored a record, and has waited for its consumers.
+    record Handled(long id, Handling handling) implements Reply {}
 
     record Versions(long id, dev.rumor.client.Versions versions, LocalHost host) implements Reply {}
 }

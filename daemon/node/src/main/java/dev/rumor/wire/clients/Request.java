@@ -4,12 +4,15 @@ import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.protocol.log.Run;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +69,23 @@ public sealed interface Request {
     /// @param limit the maximum number of records; [Long#MAX_VALUE] for no limit
     /// @param follows whether to continue with new records after the stored ones
     /// @param acceptsSuffixes see `CursorCodec`
-    record Read(long id, String from, Optional<String> topic, long limit, boolean follows, boolean acceptsSuffixes)
+    record Read(
+            long id,
+            String from,
+            Optional<String> topic,
+            TopicPatterns topics,
+            long limit,
+            boolean follows,
+            boolean acceptsSuffixes)
             implements Request {}
+
+    /// Return the records of a consumer.
+    ///
+    /// @param connection see `ConsumerSpec` in client.proto
+    record Consume(long id, ConsumerOptions options, long connection) implements Request {}
+
+    /// Broadcast one record, and wait for its consumers.
+    record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}
 
     /// Write keys.
     record Write(

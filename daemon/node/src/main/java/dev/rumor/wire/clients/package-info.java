@@ -4,7 +4,7 @@
 /// |---|---|
 /// | `ClientCodec` | the entry point |
 /// | `ClientOperation` | defines a simple request: decoding, call of the session, encoding, limits and labels |
-/// | `ClusterOperations`, `KeyOperations`, `RolloutOperations`, `AccessOperations` | the definitions |
+/// | `ClusterOperations`, `KeyOperations` and the other `…Operations` | the definitions |
 /// | `ClientOperations` | finds the operation for a request |
 /// | `Request`, `Reply` | the decoded frames |
 /// | `HistoryCodec`, `ServiceCodec`, `WatchCodec` | decode requests that are no operations |

@@ -6,6 +6,7 @@
 /// | `UsageCodec` | the users of keys |
 /// | `ForgetCodec` | the order to forget a reader |
 /// | `TurnCodec` | the turn to deploy a prefix |
+/// | `ConsumerCodec` | the states and the results of consumers |
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.wire.questions;

@@ -10,6 +10,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.wire.RolloutVerb;
@@ -152,16 +153,16 @@ class ClientCodecTest {
     @Test
     void aReadCanHaveATopicAndALimit() throws MalformedException {
         assertThat(decode(ClientRequest.newBuilder().setId(ID).setRead(ReadRequest.getDefaultInstance())))
-                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.empty(), TopicPatterns.ALL, Long.MAX_VALUE, false, false));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setTopic("").setLimit(3))))
-                .isEqualTo(new Request.Read(ID, "", Optional.of(""), 3, false, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.of(""), TopicPatterns.ALL, 3, false, false));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setLimit(-1))))
                 .as("larger than Long.MAX_VALUE")
-                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.empty(), TopicPatterns.ALL, Long.MAX_VALUE, false, false));
     }
 
     @Test
@@ -169,7 +170,8 @@ class ClientCodecTest {
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setAfter("now").setFollow(true))))
-                .isEqualTo(new Request.Read(ID, "now", Optional.empty(), Long.MAX_VALUE, true, false));
+                .isEqualTo(
+                        new Request.Read(ID, "now", Optional.empty(), TopicPatterns.ALL, Long.MAX_VALUE, true, false));
     }
 
     @Test
@@ -258,7 +260,7 @@ class ClientCodecTest {
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
                                 + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
-                                + " scope and access",
+                                + " scope, access, acknowledge, handling, consumers and remove_consumer",
                         0)));
     }
 

@@ -63,12 +63,13 @@ class ClientOperationsTest {
         String requests = """
             access backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
             members purge read receipts revert rollout schemas scope service set_schema status usage versions watch
-            watcher write
+            watcher write acknowledge consume consumers handling remove_consumer
             """;
         String replies = """
             accepted access backup catalog deployed diagnosis doctor evicted failed forgotten history history_page keys
             left members purged receipts records revert_progress reverted rollout rollouts schema_deleted
-            schema_set schemas service status usage value versions written
+            schema_set schemas service status usage value versions written acknowledged consumer_removed consumers
+            handled handling
             """;
 
         assertThat(FrameLabels.ofRequests()).containsExactlyInAnyOrder(requests.split("\\s+"));

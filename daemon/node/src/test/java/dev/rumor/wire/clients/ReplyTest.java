@@ -12,10 +12,13 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
+import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
@@ -71,6 +74,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +127,7 @@ class ReplyTest {
                 new Reply.RevertProgress(42, new RevertProgress(true, 3, 7)),
                 new Reply.Keys(12, new KeyBatch(events, true)),
                 result(6, ClusterOperations.RECEIPTS, RECEIPTS),
-                new Reply.Records(3, batch),
+                new Reply.Records(3, batch, Optional.empty()),
                 result(4, ClusterOperations.MEMBERS, overview(status, member)),
                 new Reply.Versions(
                         11, new Versions("0.3.0", "0.2", List.of("n2")), new LocalHost("n1", Map.of("zone", "a"))),
@@ -147,8 +151,31 @@ class ReplyTest {
                         new Purged(
                                 new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), List.of(Purged.RECORD_LOG)),
                         WAIT));
-        checkGolden(
-                Stream.concat(replies.stream(), repliesAboutDeployments(value)).toList());
+        checkGolden(Stream.of(replies.stream(), repliesAboutDeployments(value), repliesAboutConsumers())
+                .flatMap(each -> each)
+                .toList());
+    }
+
+    private static Stream<Reply> repliesAboutConsumers() {
+        Handling handling = new Handling(
+                ID,
+                List.of(new ConsumerResult("db", "purge", ConsumerResult.State.HANDLED, "handled", Optional.of("ok"))));
+        ConsumerStatus status = new ConsumerStatus(
+                "db",
+                "purge",
+                "web",
+                List.of("cache.*"),
+                ConsumerStatus.State.FAILING,
+                "failing: exit code 1",
+                OptionalLong.of(3),
+                Optional.of(new ConsumerStatus.LastFailure(ID, "exit code 1", TIME)),
+                Optional.of(Duration.ofHours(1)));
+        return Stream.of(
+                new Reply.Handled(100, handling),
+                result(101, ConsumerOperations.ACKNOWLEDGE, true),
+                result(102, ConsumerOperations.HANDLING, handling),
+                result(103, ConsumerOperations.LIST, List.of(status)),
+                result(104, ConsumerOperations.REMOVE, List.of("db")));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
@@ -360,7 +387,7 @@ class ReplyTest {
     }
 
     private static Reply records(List<ReceivedRecord> records) {
-        return new Reply.Records(9, new RecordBatch("", records, Optional.empty(), true));
+        return new Reply.Records(9, new RecordBatch("", records, Optional.empty(), true), Optional.empty());
     }
 
     private static ClientReply encodeAndParse(Reply reply) throws IOException {

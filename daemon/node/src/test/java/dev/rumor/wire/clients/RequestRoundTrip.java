@@ -53,6 +53,15 @@ public final class RequestRoundTrip {
             case Request.Call<?, ?> call -> setArguments(request, call.arguments());
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
             case Request.Read read -> request.setRead(read(read));
+            case Request.Consume consume ->
+                request.setRead(ClientSide.encode(consume.options(), consume.connection())
+                        .setCursorSuffixes(true));
+            case Request.Handled handled ->
+                request.getBroadcastBuilder()
+                        .setHandledWithinMs((int) handled.within().toMillis())
+                        .addRecordsBuilder()
+                        .setTopic(handled.topic())
+                        .setPayload(ByteString.copyFrom(handled.payload()));
             case Request.Versions versions -> request.setVersions(versions(versions));
             case Request.Service service -> request.setService(ClientSide.encode(service.change()));
             case Request.Catalog catalog ->
@@ -109,6 +118,9 @@ public final class RequestRoundTrip {
                 request.setSchema(ClientSide.schemaRequest(message, wait).setSet(ClientSide.encode(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
                 request.setSchema(ClientSide.schemaRequest(message, wait).setDelete(pattern));
+            case ConsumerOperations.Acks acks ->
+                request.setAcknowledge(
+                        ClientSide.encode(acks.consumer(), acks.connection(), acks.batch(), acks.awaitsSave()));
             case RolloutCall call -> request.setRollout(ClientSide.encode(call));
             default -> throw new AssertionError("add a case for " + arguments.getClass());
         }
@@ -157,6 +169,7 @@ public final class RequestRoundTrip {
     private static ReadRequest.Builder read(Request.Read read) {
         ReadRequest.Builder encoded = ReadRequest.newBuilder()
                 .setLimit(read.limit())
+                .addAllTopics(read.topics().patterns())
                 .setAfter(read.from())
                 .setCursorSuffixes(read.acceptsSuffixes())
                 .setFollow(read.follows());
@@ -186,6 +199,9 @@ public final class RequestRoundTrip {
                     && a.waitFor().equals(b.waitFor())
                     && a.largestPayloadBytes() == b.largestPayloadBytes()
                     && Arrays.deepEquals(first, b.draft().records().toArray(byte[][]::new));
+        }
+        if (one instanceof Request.Handled && other instanceof Request.Handled) {
+            return toProtobuf(one).equals(toProtobuf(other));
         }
         return one.equals(other);
     }

@@ -69,6 +69,7 @@ public final class Contact {
 
     private ClusterNotes saved;
     private boolean hasOtherMembers;
+    private boolean hasMetNewMember;
 
     /// The number of the commit that completes the first synchronisation.
     private long commit;
@@ -106,6 +107,11 @@ public final class Contact {
     /// Whether the node still needs the keys of its cluster.
     public boolean isWaiting() {
         return state == State.WAITING || state == State.LOST;
+    }
+
+    /// Whether this process has had a link to a member that was not synchronised.
+    public boolean hasMetNewMember() {
+        return hasMetNewMember;
     }
 
     /// Whether the node waits because its store has lost keys.
@@ -220,6 +226,7 @@ public final class Contact {
         String member = links.get(link);
         if (member != null && refusal.equals(UNSYNCHRONISED)) {
             unsynchronised.add(member);
+            hasMetNewMember = true;
         }
     }
 

@@ -1,0 +1,43 @@
+package dev.rumor.api;
+
+import dev.rumor.client.ConsumerAck;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.Handling;
+import dev.rumor.client.RecordId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/// The requests of a [Session] about consumers. A host is the name of a member, `*` for all, or empty for this node.
+/// Requests that concern other members fail with [ErrorCode#NEEDS_UPGRADE] while one runs a release before 0.6.
+@NullMarked
+public interface Consumers {
+
+    /// Creates, changes or continues a consumer of this node, and ends its previous stream.
+    ///
+    /// @param connection a random number for [#acknowledge], or 0
+    CompletableFuture<ConsumerStream> open(ConsumerOptions options, long connection);
+
+    /// Applies the entries in their order, up to the first one that fails. The stream may have ended since it
+    /// has delivered their records. The number of its last record stands for a whole gap. A repeated entry is
+    /// ignored.
+    ///
+    /// Fails with [ErrorCode#NOT_KNOWN] if the newest stream has not delivered a record, and with
+    /// [ErrorCode#CONDITION_FAILED] if an earlier record of its origin is not acknowledged.
+    ///
+    /// @param connection unless it is 0, the request also fails with [ErrorCode#CONDITION_FAILED] if the
+    ///     consumer does not exist, or its newest stream has another number
+    /// @return whether the position is on the disk; always false without `awaitsSave`
+    CompletableFuture<Boolean> acknowledge(String name, long connection, List<ConsumerAck> batch, boolean awaitsSave);
+
+    /// Needs the right to read or write the topic. A write of keys has no consumers.
+    CompletableFuture<Handling> handling(RecordId id);
+
+    /// Returns the consumers of this client, and those of the topics that it may read or write.
+    CompletableFuture<List<ConsumerStatus>> list(String host);
+
+    /// Returns the members that have removed the consumer, and fails if one can still have it. Only an admin can remove
+    /// the consumer of another client.
+    CompletableFuture<List<String>> remove(String name, String host);
+}

@@ -1,0 +1,62 @@
+package dev.rumor.consumers;
+
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.host.NodeLoop;
+import dev.rumor.host.records.LogReader;
+import dev.rumor.protocol.log.Origin;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Counts the records that wait for a consumer which is stopped or behind. It also moves the position past other
+/// records, so that the log keeps nothing for a stopped consumer without work.
+final class Backlog {
+
+    private final LogReader reader;
+    private final ConsumerProgress progress;
+    private final long acknowledgedBefore;
+    private final long gapsBefore;
+    private final Map<Origin, Long> lastFound = new HashMap<>();
+    private long found;
+
+    /// @param reader starts at the position of the consumer
+    Backlog(LogReader reader, ConsumerProgress progress) {
+        this.reader = reader;
+        this.progress = progress;
+        this.acknowledgedBefore = progress.acknowledgedCount();
+        this.gapsBefore = progress.gapCount();
+        reader.disableCursors();
+    }
+
+    /// Each batch is a task of its own, so that a long log does not block the event loop.
+    void read(NodeLoop node) {
+        node.tryPost(() -> reader.next(batch -> {
+            add(batch);
+            read(node);
+        }));
+    }
+
+    private void add(RecordBatch batch) {
+        ConsumerFeed.forEachRange(batch, (origin, first, last, isGap) -> {
+            lastFound.put(origin, last);
+            found += isGap ? 1 : last - first + 1;
+        });
+        reader.takeProgress().forEach((origin, number) -> {
+            if (lastFound.getOrDefault(origin, 0L) <= progress.position(origin)) {
+                progress.pass(origin, number);
+            }
+        });
+    }
+
+    long count() {
+        return found - (progress.acknowledgedCount() - acknowledgedBefore);
+    }
+
+    /// A gap can stand for records that this object has counted.
+    boolean isOutdated() {
+        return progress.gapCount() != gapsBefore;
+    }
+
+    void close() {
+        reader.close();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.rumor.consumers;
+
+import dev.rumor.host.NodeLoop;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.entries.SavedConsumer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Decides when one consumer is saved. One write is in progress at a time.
+final class ConsumerSaver {
+
+    private final NodeLoop node;
+    private final ConsumerFiles files;
+    private final Supplier<SavedConsumer> state;
+    private Map<Origin, Long> savedPosition;
+
+    /// The result of the write that follows the running one; null if none is needed.
+    private @Nullable CompletableFuture<String> next;
+
+    private boolean isWriting;
+    private boolean isScheduled;
+    private boolean isClosed;
+
+    ConsumerSaver(NodeLoop node, ConsumerFiles files, Supplier<SavedConsumer> state, Map<Origin, Long> savedPosition) {
+        this.node = node;
+        this.files = files;
+        this.state = state;
+        this.savedPosition = savedPosition;
+    }
+
+    /// After a crash, the consumer continues here.
+    long savedPosition(Origin origin) {
+        return savedPosition.getOrDefault(origin, 0L);
+    }
+
+    /// Collects the changes of a quarter of a second in one write.
+    void saveSoon() {
+        saveAfter(250);
+    }
+
+    private void saveAfter(long millis) {
+        if (!isScheduled && !isClosed) {
+            isScheduled = true;
+            node.loop().schedule(this::saveIfScheduled, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void saveIfScheduled() {
+        if (isScheduled) {
+            save();
+        }
+    }
+
+    /// The future completes on the event loop, with a problem or with an empty string.
+    CompletableFuture<String> save() {
+        CompletableFuture<String> result = next == null ? new CompletableFuture<>() : next;
+        next = result;
+        isScheduled = false;
+        if (!isWriting) {
+            writeNext();
+        }
+        return result;
+    }
+
+    private void writeNext() {
+        CompletableFuture<String> result = next;
+        next = null;
+        isWriting = result != null && !isClosed;
+        if (result != null && isClosed) {
+            result.complete("the consumer is closed");
+        } else if (result != null) {
+            SavedConsumer written = state.get();
+            files.save(written)
+                    .thenAccept(problem -> node.tryPost(() -> {
+                        if (problem.isEmpty()) {
+                            savedPosition = written.progress().position();
+                        } else {
+                            saveAfter(5_000);
+                        }
+                        writeNext();
+                        result.complete(problem);
+                    }));
+        }
+    }
+
+    /// No write begins afterwards, so a deletion of the file is final.
+    void close() {
+        isClosed = true;
+    }
+}

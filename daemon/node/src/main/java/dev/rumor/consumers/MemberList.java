@@ -1,0 +1,52 @@
+package dev.rumor.consumers;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.shared.ReaderText;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.Question;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The members at one moment, by name.
+record MemberList(SortedMap<String, MemberStatus> byName) {
+
+    static MemberList of(MemberQueries queries) {
+        SortedMap<String, MemberStatus> byName = new TreeMap<>();
+        queries.members()
+                .forEach(each -> byName.merge(
+                        each.member().name(), each, (one, other) -> MemberQueries.canAnswer(one) ? one : other));
+        return new MemberList(byName);
+    }
+
+    boolean contains(String host) {
+        return byName.containsKey(host);
+    }
+
+    boolean canAnswer(String host) {
+        MemberStatus status = byName.get(host);
+        return status != null && MemberQueries.canAnswer(status);
+    }
+
+    /// The description of a consumer whose host has not answered.
+    String describeSilence(String host) {
+        return canAnswer(host) ? "unknown: the host has not answered" : "unknown: the host is absent";
+    }
+
+    /// @throws NodeException if a member would not answer questions about consumers
+    MemberList requireRelease06() {
+        List<String> older = byName.values().stream()
+                .filter(each -> !Question.Topic.HANDLING.isKnownTo(each.member()))
+                .map(each -> each.member().name())
+                .toList();
+        if (!older.isEmpty()) {
+            throw new NodeException(
+                    ErrorCode.NEEDS_UPGRADE,
+                    "asking the members about consumers needs release 0.6 on all of them: upgrade "
+                            + ReaderText.abridge(older) + ", or evict members that will not return");
+        }
+        return this;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.rumor.host;
+
+import org.jspecify.annotations.NullMarked;
+
+/// The consumers of one node.
+///
+/// @param stopped only those for which records wait
+/// @param lag the records and gaps that wait for all of them
+@NullMarked
+public record ConsumerCounts(int all, int stuck, int failing, int stopped, long lag) {
+
+    public static final ConsumerCounts NONE = new ConsumerCounts(0, 0, 0, 0, 0);
+}

@@ -1,0 +1,65 @@
+package dev.rumor.wire.entries;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.TopicPatterns;
+import dev.rumor.proto.entries.v1.ConsumerValue;
+import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// What all members know of a consumer; see `ConsumerValue` in consumers.proto.
+@NullMarked
+public record ConsumerEntry(
+        long id,
+        String client,
+        TopicPatterns topics,
+        Optional<Duration> expiry,
+        long beganMillis,
+        boolean readsEarlier) {
+
+    public ConsumerEntry with(ConsumerOptions options) {
+        return new ConsumerEntry(id, client, options.topics(), options.expiry(), beganMillis, readsEarlier);
+    }
+
+    public byte[] encode() {
+        return toProtobuf().toByteArray();
+    }
+
+    ConsumerValue toProtobuf() {
+        return ConsumerValue.newBuilder()
+                .setId(id)
+                .setClient(client)
+                .addAllTopics(topics.patterns())
+                .setExpiryMs(expiry.map(Duration::toMillis).orElse(0L))
+                .setBeganMs(beganMillis)
+                .setReadsEarlier(readsEarlier)
+                .build();
+    }
+
+    /// Empty if the bytes are invalid.
+    public static Optional<ConsumerEntry> decode(byte[] bytes) {
+        FieldLimits limits = new FieldLimits(ConsumerValue.getDescriptor())
+                .with(ConsumerValue.getDescriptor(), ConsumerValue.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS);
+        try {
+            return Optional.of(of(ProtobufCodec.parse(
+                    ByteBuffer.wrap(bytes), ConsumerValue.parser(), limits, ConsumerValue.getDescriptor())));
+        } catch (MalformedException | IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    static ConsumerEntry of(ConsumerValue value) {
+        return new ConsumerEntry(
+                value.getId(),
+                value.getClient(),
+                new TopicPatterns(value.getTopicsList()),
+                ConsumerMessages.expiry(value.getExpiryMs()),
+                value.getBeganMs(),
+                value.getReadsEarlier());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.rumor.wire.entries;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.protocol.ConsumerMapper;
+import dev.rumor.proto.entries.v1.ConsumerFile;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.OriginCodec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.NullMarked;
+
+/// The file of a consumer; see `ConsumerFile` in consumers.proto.
+@NullMarked
+public record SavedConsumer(
+        String name,
+        ConsumerEntry entry,
+        SavedProgress progress,
+        Optional<ConsumerStatus.LastFailure> lastFailure,
+        long stoppedMillis,
+        long ignoresBeforeMillis) {
+
+    public byte[] encode() {
+        ConsumerFile.Builder file = ConsumerFile.newBuilder()
+                .setName(name)
+                .setEntry(entry.toProtobuf())
+                .putAllPosition(encode(progress.position()))
+                .putAllBegan(encode(progress.began()))
+                .putAllForgotten(encode(progress.forgotten()))
+                .putAllMissing(encode(progress.missing()))
+                .setStoppedMs(stoppedMillis)
+                .setIgnoresBeforeMs(ignoresBeforeMillis);
+        progress.unhandled()
+                .forEach(each -> file.addUnhandledBuilder()
+                        .setOrigin(each.origin().toString())
+                        .setFirst(each.first())
+                        .setLast(each.last())
+                        .setState(each.state().label())
+                        .setReason(each.reason()));
+        lastFailure.map(ConsumerMapper::toProtobuf).ifPresent(file::setLastFailure);
+        byte[] message = file.build().toByteArray();
+        return ByteBuffer.allocate(message.length + Integer.BYTES)
+                .put(message)
+                .putInt(checksum(message, message.length))
+                .array();
+    }
+
+    private static Map<String, Long> encode(Map<Origin, Long> numbers) {
+        Map<String, Long> encoded = new TreeMap<>();
+        numbers.forEach((origin, number) -> encoded.put(origin.toString(), number));
+        return encoded;
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        CRC32C sum = new CRC32C();
+        sum.update(bytes, 0, length);
+        return (int) sum.getValue();
+    }
+
+    /// @throws IOException if the file is damaged
+    public static SavedConsumer decode(byte[] bytes) throws IOException {
+        int length = bytes.length - Integer.BYTES;
+        if (length <= 0 || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
+            throw new IOException("checksum mismatch");
+        }
+        ConsumerFile file = ConsumerFile.parseFrom(ByteBuffer.wrap(bytes, 0, length));
+        try {
+            return new SavedConsumer(
+                    ConsumerOptions.checkName(file.getName()),
+                    ConsumerEntry.of(file.getEntry()),
+                    progress(file),
+                    file.hasLastFailure()
+                            ? Optional.of(ConsumerMessages.fromProtobuf(file.getLastFailure()))
+                            : Optional.empty(),
+                    file.getStoppedMs(),
+                    file.getIgnoresBeforeMs());
+        } catch (MalformedException | IllegalArgumentException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
+    }
+
+    private static SavedProgress progress(ConsumerFile file) throws MalformedException {
+        List<SavedProgress.Unhandled> unhandled = new ArrayList<>();
+        for (ConsumerFile.Unhandled each : file.getUnhandledList()) {
+            unhandled.add(new SavedProgress.Unhandled(
+                    OriginCodec.decode(each.getOrigin()),
+                    each.getFirst(),
+                    each.getLast(),
+                    ConsumerMessages.resultState(each.getState()),
+                    each.getReason()));
+        }
+        return new SavedProgress(
+                decode(file.getPositionMap()),
+                decode(file.getBeganMap()),
+                decode(file.getForgottenMap()),
+                decode(file.getMissingMap()),
+                unhandled);
+    }
+
+    private static Map<Origin, Long> decode(Map<String, Long> encoded) throws MalformedException {
+        Map<Origin, Long> numbers = new HashMap<>();
+        for (Map.Entry<String, Long> each : encoded.entrySet()) {
+            numbers.put(OriginCodec.decode(each.getKey()), each.getValue());
+        }
+        return numbers;
+    }
+}

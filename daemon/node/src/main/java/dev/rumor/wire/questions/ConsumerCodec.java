@@ -1,0 +1,160 @@
+package dev.rumor.wire.questions;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.protocol.ConsumerMapper;
+import dev.rumor.proto.client.v2.ConsumersReply;
+import dev.rumor.proto.peer.v2.ConsumersQuery;
+import dev.rumor.proto.peer.v2.HandlingAnswer;
+import dev.rumor.proto.peer.v2.HandlingQuery;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
+import dev.rumor.wire.records.OriginCodec;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts the questions about consumers in questions.proto, and their answers. Invalid content has an empty result.
+@NullMarked
+public final class ConsumerCodec {
+
+    public static final int MAX_HOSTS = 64;
+    private static final int MAX_REMOVALS = 65_536;
+
+    private static final FieldLimits LIMITS = new FieldLimits(HandlingQuery.getDescriptor())
+            .with(HandlingQuery.getDescriptor(), HandlingQuery.HOSTS_FIELD_NUMBER, MAX_HOSTS)
+            .with(HandlingAnswer.getDescriptor(), HandlingAnswer.RESULTS_FIELD_NUMBER, ConsumerOptions.MAX_PER_DAEMON)
+            .with(ConsumersQuery.getDescriptor(), ConsumersQuery.REMOVE_FIELD_NUMBER, MAX_REMOVALS)
+            .with(ConsumersReply.getDescriptor(), ConsumersReply.CONSUMERS_FIELD_NUMBER, ConsumerOptions.MAX_PER_DAEMON)
+            .with(ConsumersReply.Status.getDescriptor(), ConsumersReply.Status.TOPICS_FIELD_NUMBER, 1);
+
+    /// A broadcast, and whether the client may see the replies to it.
+    public record Subject(Origin origin, long number, String topic, int checksum, boolean withReplies) {
+
+        public static int checksum(byte[] payload) {
+            CRC32C sum = new CRC32C();
+            sum.update(payload);
+            return (int) sum.getValue();
+        }
+    }
+
+    public record Inquiry(Subject subject, List<String> hosts, int holdMillis) {}
+
+    /// @param id see [dev.rumor.wire.entries.ConsumerEntry]
+    public record Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
+
+        /// Whether another question would get the same answer.
+        public boolean isSettled() {
+            return state.isFinal() || state == ConsumerResult.State.UNKNOWN;
+        }
+    }
+
+    public record Listing(String host, List<Long> removals) {
+
+        public static final String ALL_HOSTS = "*";
+
+        public boolean concerns(String member) {
+            return host.equals(ALL_HOSTS) || host.equals(member);
+        }
+    }
+
+    private ConsumerCodec() {}
+
+    public static byte[] encode(Inquiry inquiry) {
+        Subject subject = inquiry.subject();
+        return HandlingQuery.newBuilder()
+                .setOrigin(subject.origin().toString())
+                .setNumber(subject.number())
+                .setTopic(subject.topic())
+                .setChecksum(subject.checksum())
+                .setWithReplies(subject.withReplies())
+                .addAllHosts(inquiry.hosts())
+                .setHoldMs(inquiry.holdMillis())
+                .build()
+                .toByteArray();
+    }
+
+    public static Optional<Inquiry> decodeInquiry(byte[] content) {
+        return parse(content, HandlingQuery.getDefaultInstance(), query -> {
+            MalformedException.check(query.getNumber() > 0, "the number of a record is positive", query.getNumber());
+            Subject subject = new Subject(
+                    OriginCodec.decode(query.getOrigin()),
+                    query.getNumber(),
+                    query.getTopic(),
+                    query.getChecksum(),
+                    query.getWithReplies());
+            return new Inquiry(subject, List.copyOf(query.getHostsList()), query.getHoldMs());
+        });
+    }
+
+    public static byte[] encodeResults(List<Result> results) {
+        HandlingAnswer.Builder answer = HandlingAnswer.newBuilder();
+        results.forEach(each -> answer.addResultsBuilder()
+                .setId(each.id())
+                .setState(each.state().label())
+                .setDescription(each.description())
+                .setReply(each.reply())
+                .setBeganLater(each.beganLater()));
+        return answer.build().toByteArray();
+    }
+
+    public static Optional<List<Result>> decodeResults(byte[] content) {
+        return parse(
+                content,
+                HandlingAnswer.getDefaultInstance(),
+                answer -> answer.getResultsList().stream()
+                        .map(each -> new Result(
+                                each.getId(),
+                                ConsumerMessages.resultState(each.getState()),
+                                each.getDescription(),
+                                each.getReply(),
+                                each.getBeganLater()))
+                        .toList());
+    }
+
+    public static byte[] encode(Listing listing) {
+        return ConsumersQuery.newBuilder()
+                .setHost(listing.host())
+                .addAllRemove(listing.removals())
+                .build()
+                .toByteArray();
+    }
+
+    public static Optional<Listing> decodeListing(byte[] content) {
+        return parse(
+                content,
+                ConsumersQuery.getDefaultInstance(),
+                query -> new Listing(query.getHost(), List.copyOf(query.getRemoveList())));
+    }
+
+    public static byte[] encodeStatuses(List<ConsumerStatus> consumers) {
+        ConsumersReply.Builder reply = ConsumerMapper.statusesToProtobuf(consumers).toBuilder();
+        reply.getConsumersBuilderList().forEach(ConsumersReply.Status.Builder::clearTopics);
+        return reply.build().toByteArray();
+    }
+
+    public static Optional<List<ConsumerStatus>> decodeStatuses(byte[] content) {
+        return parse(content, ConsumersReply.getDefaultInstance(), ConsumerMessages::fromProtobuf);
+    }
+
+    private interface Conversion<M, T> {
+        T apply(M message) throws MalformedException;
+    }
+
+    @SuppressWarnings("unchecked") // a message has the parser of its own class
+    private static <M extends com.google.protobuf.Message, T> Optional<T> parse(
+            byte[] content, M type, Conversion<M, T> conversion) {
+        try {
+            return Optional.of(conversion.apply((M) ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), type.getParserForType(), LIMITS, type.getDescriptorForType())));
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
+    }
+}
