@@ -66,7 +66,8 @@ final class DaemonCluster implements BenchCluster {
             startDaemon();
         }
         for (RumorClient client : clients) {
-            while (client.status().connected() < plan.nodes() - 1) {
+            while (client.status().connected() < plan.nodes() - 1
+                    || !client.health().orElseThrow().synchronised()) {
                 Thread.sleep(POLL_INTERVAL);
             }
             int member = subscriptions.size();

@@ -80,6 +80,9 @@ final class HandlingWait implements Question {
     }
 
     private void proceed() {
+        if (hasEnded) {
+            return;
+        }
         MemberList members = MemberList.of(parts.queries());
         for (KnownConsumer each : known) {
             if (isOpen(each)

@@ -19,9 +19,9 @@ final class TopicRights {
     }
 
     /// A consumer needs the right for all its topics, because it would pass other records as if it had handled them.
+    /// No rule contains a star, so only a prefix allows a pattern that ends with one.
     static Optional<String> denialOfAll(Rights rights, TopicPatterns topics) {
-        return denial(rights, topics, pattern -> readsAll(rights, pattern))
-                .map(text -> text + "; a consumer needs it for all its topics");
+        return denial(rights, topics, rights::mayRead).map(text -> text + "; a consumer needs it for all its topics");
     }
 
     private static Optional<String> denial(Rights rights, TopicPatterns topics, Predicate<String> isAllowed) {
@@ -35,11 +35,6 @@ final class TopicRights {
     static boolean readsOrWritesSome(Rights rights, TopicPatterns topics) {
         return topics.patterns().stream()
                 .anyMatch(each -> allowsSome(rights, Action.READ, each) || allowsSome(rights, Action.WRITE, each));
-    }
-
-    /// No rule contains a star, so only a prefix can allow a pattern that ends with one.
-    private static boolean readsAll(Rights rights, String pattern) {
-        return rights.mayRead(pattern);
     }
 
     private static boolean allowsSome(Rights rights, Action action, String pattern) {
