@@ -2,6 +2,9 @@ package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.consul.ConsulTrial;
+import dev.rumor.trial.consumers.ConsumerRateTrial;
+import dev.rumor.trial.consumers.HandledWaitTrial;
+import dev.rumor.trial.consumers.IdleConsumersTrial;
 import dev.rumor.trial.fleet.FleetTrial;
 import dev.rumor.trial.history.HistoryTrial;
 import dev.rumor.trial.micro.MicroTrial;
@@ -34,6 +37,9 @@ import picocli.CommandLine.Spec;
             ThroughputTrial.class,
             PeersTrial.class,
             ConsulTrial.class,
+            ConsumerRateTrial.class,
+            HandledWaitTrial.class,
+            IdleConsumersTrial.class,
             FleetTrial.class,
             MicroTrial.class,
             SlowMembersTrial.class,

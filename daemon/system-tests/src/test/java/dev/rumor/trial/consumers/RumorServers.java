@@ -1,0 +1,153 @@
+package dev.rumor.trial.consumers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.bench.Processes;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.Credentials;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Subscription;
+import dev.rumor.client.Wait;
+import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.AdminFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/// Three secured daemons. The first one gets the broadcasts, and the last one serves the readers.
+final class RumorServers implements Servers {
+
+    static final String READER = "Rumor reader";
+    static final String CONSUMER = "Rumor consumer";
+
+    private static final String TOPIC = "bench";
+    private static final int BATCH = 500;
+
+    private final RumorClient writing;
+    private final RumorClient reading;
+
+    RumorServers(Processes processes) throws IOException {
+        Path directory = processes.directory();
+        AdminFiles files = AdminFiles.create(directory);
+        Map<String, String> settings = new HashMap<>(files.settings());
+        settings.put("listen", "127.0.0.1:0");
+        List<Address> addresses = new ArrayList<>();
+        for (String name : List.of("n1", "n2", "n3")) {
+            settings.putAll(
+                    Map.of("name", name, "data-dir", directory.resolve(name).toString()));
+            addresses.add(processes.startDaemon(settings).address());
+            settings.putIfAbsent("seeds", addresses.getFirst().toString());
+        }
+        ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.token(files.token()));
+        writing = RumorClient.connect(addresses.getFirst(), options);
+        reading = RumorClient.connect(addresses.getLast(), options);
+        await("three active members").until(() -> countActive(writing) == 3 && countActive(reading) == 3);
+    }
+
+    private static long countActive(RumorClient client) {
+        return client.members().stream()
+                .filter(each -> each.state().equals("active"))
+                .count();
+    }
+
+    @Override
+    public Map<String, Reader> readers() {
+        Map<String, Reader> all = new LinkedHashMap<>();
+        all.put(READER, this::prepareReader);
+        all.put(CONSUMER, this::prepareConsumer);
+        return all;
+    }
+
+    /// Waits for all members, so that no record of this round arrives in the next one.
+    @Override
+    public void publish(NumberedRecords records) {
+        List<CompletableFuture<Acknowledgement>> answers = new ArrayList<>();
+        for (int first = 0; first < records.count(); first += BATCH) {
+            int end = Math.min(first + BATCH, records.count());
+            answers.add(writing.broadcastAsync(
+                    TOPIC,
+                    IntStream.range(first, end).mapToObj(records::payload).toList(),
+                    end == records.count() ? Wait.all(TestTimeout.LIMIT) : Wait.local()));
+        }
+        assertThat(answers).allMatch(each -> each.join().reached());
+    }
+
+    private String position(boolean isFromStart) {
+        if (isFromStart) {
+            return ReadOptions.start().from();
+        }
+        try (Subscription now = reading.subscribe(ReadOptions.now())) {
+            return now.cursor();
+        }
+    }
+
+    private Reading prepareReader(boolean isFromStart) {
+        ReadOptions options = new ReadOptions(position(isFromStart), Optional.of(TOPIC), 0);
+        return records -> {
+            try (Subscription subscription = reading.subscribe(options)) {
+                for (int k = 0; k < records.count(); k++) {
+                    records.check(k, payload(subscription.next()));
+                }
+            }
+        };
+    }
+
+    private Reading prepareConsumer(boolean isFromStart) {
+        ConsumerOptions options = ConsumerOptions.of("bench", TOPIC).from(position(isFromStart));
+        reading.consume(options).close();
+        return new Reading() {
+            @Override
+            public void read(NumberedRecords records) {
+                consume(options, records);
+            }
+
+            @Override
+            public void finish() {
+                assertThat(reading.consumers(""))
+                        .extracting(ConsumerStatus::lag)
+                        .containsExactly(OptionalLong.of(0));
+                reading.removeConsumer(options.name(), "");
+            }
+        };
+    }
+
+    private void consume(ConsumerOptions options, NumberedRecords records) {
+        try (RecordConsumer consumer = reading.consume(options)) {
+            for (int k = 0; k < records.count(); k++) {
+                ReadEvent event = consumer.next();
+                records.check(k, payload(event));
+                consumer.acknowledge(event);
+            }
+            assertThat(consumer.flush()).as("the acknowledgements are stored").isTrue();
+        }
+    }
+
+    private static byte[] payload(ReadEvent event) {
+        if (event instanceof ReadEvent.Received received) {
+            return received.record().payload();
+        }
+        throw new IllegalStateException("the log is too small for the records of a round: " + event);
+    }
+
+    @Override
+    public void close() {
+        writing.close();
+        reading.close();
+    }
+}
