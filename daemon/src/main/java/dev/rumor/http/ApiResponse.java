@@ -19,13 +19,17 @@ public sealed interface ApiResponse {
     record Full(int status, String type, Map<String, String> headers, byte[] body) implements ApiResponse {}
 
     /// A response that is written in chunks.
-    record Streamed(String type, StreamedBody body) implements ApiResponse {
+    ///
+    /// @param isEndless whether it continues until the client disconnects. All other responses are lists, which end
+    record Streamed(String type, StreamedBody body, boolean isEndless) implements ApiResponse {
 
-        /// Server-sent events continue until the client disconnects. All other responses are lists, which end.
-        boolean isEndless() {
-            return type.equals(EVENT_STREAM);
+        public Streamed(String type, StreamedBody body) {
+            this(type, body, type.equals(EVENT_STREAM));
         }
     }
+
+    /// Takes the place of an endless stream before `then` runs, so that a refused request has no effect.
+    record WithStreamPlace(Supplier<ApiResponse> then) implements ApiResponse {}
 
     /// A response that depends on a future. The server cancels the future if the client disconnects, and answers
     /// with an error if the future fails.

@@ -386,7 +386,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             case ApiResponse.Full full -> write(full);
             case ApiResponse.Streamed streamed -> startStream(streamed);
             case ApiResponse.Pending<?> pending -> await(pending);
+            case ApiResponse.WithStreamPlace next -> {
+                if (slot.tryStartStream()) {
+                    respond(next.then());
+                } else {
+                    rejectAsOverloaded(streamLimit());
+                }
+            }
         }
+    }
+
+    private String streamLimit() {
+        return server.limits.limits().streams() + " concurrent streams (--http-max-streams)";
     }
 
     /// The client has disconnected, but the future had already completed.
@@ -538,20 +549,20 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             write(Responses.withoutStream(response.type()), 0);
         } else if (response.isEndless() ? !slot.tryStartStream() : !slot.tryStartList()) {
             response.body().close();
-            HttpLimits limits = server.limits.limits();
             rejectAsOverloaded(
                     response.isEndless()
-                            ? limits.streams() + " concurrent streams (--http-max-streams)"
-                            : limits.lists() + " concurrent lists");
+                            ? streamLimit()
+                            : server.limits.limits().lists() + " concurrent lists");
         } else {
             endRequest();
             ignoreInput();
             slot.markBusy();
             resetOnClose(!response.isEndless());
-            StreamScheduler scheduler = response.isEndless() ? server.events : server.lists;
+            // The scheduler of events writes comments, which only their format has.
+            StreamScheduler scheduler = response.type().equals(ApiResponse.EVENT_STREAM) ? server.events : server.lists;
             stream = new ResponseStream(channel, this, response.body(), scheduler, server.limits.unsent());
             scheduler.start(stream);
-            writeHead(Responses.streamHead(response.type(), isHttp11));
+            writeHead(Responses.streamHead(response, isHttp11));
         }
     }
 

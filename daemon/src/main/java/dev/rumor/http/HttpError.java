@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.text.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// An error response. The message states the problem and, if there is one, the limit.
 public final class HttpError extends RuntimeException {
@@ -32,6 +33,15 @@ public final class HttpError extends RuntimeException {
 
     public static HttpError invalid(String message) {
         return new HttpError(ErrorCode.INVALID, message);
+    }
+
+    /// Refuses the request with the message of an [IllegalArgumentException] of the parser.
+    public static <T> T parse(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException invalid) {
+            throw invalid(invalid.getMessage());
+        }
     }
 
     static HttpError of(NodeException failure) {

@@ -51,12 +51,12 @@ final class Responses {
                 EmptyHttpHeaders.INSTANCE);
     }
 
-    static HttpResponse streamHead(String type, boolean isChunked) {
-        HttpHeaders headers = commonHeaders(type);
+    static HttpResponse streamHead(ApiResponse.Streamed response, boolean isChunked) {
+        HttpHeaders headers = commonHeaders(response.type());
         if (isChunked) {
             headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         }
-        if (type.equals(ApiResponse.EVENT_STREAM)) {
+        if (response.isEndless()) {
             // By default, nginx delays the events until its buffer is full.
             headers.add(PROXY_BUFFERING, "no");
         }

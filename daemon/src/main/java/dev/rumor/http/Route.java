@@ -31,6 +31,9 @@ public record Route(
         AUTHENTICATED
     }
 
+    /// The only parameter that may occur several times. No separator is possible, because a topic can contain any.
+    public static final String TOPICS = "topics";
+
     private static final String ANY = "*";
     private static final String REST = "**";
 

@@ -137,7 +137,7 @@ final class Router {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
                 throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
                         + (known.isEmpty() ? "" : "; known parameters: " + known));
-            } else if (values.size() > 1) {
+            } else if (values.size() > 1 && !name.equals(Route.TOPICS)) {
                 throw HttpError.invalid("the parameter '" + name + "' occurs more than once");
             }
         });

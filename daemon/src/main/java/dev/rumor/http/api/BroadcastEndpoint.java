@@ -1,9 +1,10 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.json.JsonFormat;
+import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -31,7 +32,23 @@ final class BroadcastEndpoint {
     /// The body is the payload. Its content type is ignored.
     ApiResponse broadcast(ApiRequest request) {
         String topic = request.parameter("topic").orElse("");
-        return broadcast(request, topic, request.body(), parseWait(request));
+        return waitsForConsumers(request)
+                ? broadcastHandled(request, topic)
+                : broadcast(request, topic, request.body(), parseWait(request));
+    }
+
+    private static boolean waitsForConsumers(ApiRequest request) {
+        return request.parameter("wait").equals(Optional.of("handled"));
+    }
+
+    private ApiResponse broadcastHandled(ApiRequest request, String topic) {
+        Duration within = HttpError.parse(
+                () -> request.parameter("within").map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
+        checkWritable();
+        return ApiResponse.after(
+                sessions.of(request).broadcastHandled(topic, request.body(), within),
+                handling ->
+                        ConsumerEndpoint.encode(handling, json -> response(handling.isHandled(), handling.id(), json)));
     }
 
     ApiResponse broadcastVersion(ApiRequest request) {
@@ -44,6 +61,10 @@ final class BroadcastEndpoint {
 
     /// The parameters `wait` and `within`.
     static Wait parseWait(ApiRequest request) {
+        if (waitsForConsumers(request)) {
+            throw HttpError.invalid(
+                    "wait=handled applies only to broadcasts: use local, majority, all or a number of members");
+        }
         Optional<String> timeout = request.parameter("within");
         try {
             Wait wait = Wait.parse(
@@ -58,22 +79,23 @@ final class BroadcastEndpoint {
         }
     }
 
-    private ApiResponse broadcast(ApiRequest request, String topic, byte[] payload, Wait wait) {
+    private void checkWritable() {
         if (readOnly) {
             throw new HttpError(ErrorCode.DENIED, "this node refuses broadcasts over HTTP (--http-read-only)");
         }
-        return ApiResponse.after(
-                sessions.of(request).broadcast(topic, payload, wait),
-                acknowledgement -> response(acknowledgement, wait));
     }
 
-    /// Returns 201 if enough members have stored the record in time, otherwise 202. This node has stored it in
-    /// both cases.
-    private static ApiResponse response(Acknowledgement acknowledgement, Wait wait) {
+    private ApiResponse broadcast(ApiRequest request, String topic, byte[] payload, Wait wait) {
+        checkWritable();
+        return ApiResponse.after(
+                sessions.of(request).broadcast(topic, payload, wait),
+                result -> response(
+                        result.reached(), result.first(), JsonFormat.acknowledgement(result, 0, !wait.isLocal())));
+    }
+
+    /// Returns 201 if the wait has succeeded, otherwise 202. This node has stored the record in both cases.
+    private static ApiResponse response(boolean hasSucceeded, RecordId id, JsonObject json) {
         return ApiResponse.of(
-                acknowledgement.reached() ? 201 : 202,
-                ApiResponse.JSON,
-                Map.of("location", "/v1/records/" + acknowledgement.first()),
-                JsonFormat.acknowledgement(acknowledgement, 0, !wait.isLocal()) + "\n");
+                hasSucceeded ? 201 : 202, ApiResponse.JSON, Map.of("location", "/v1/records/" + id), json + "\n");
     }
 }

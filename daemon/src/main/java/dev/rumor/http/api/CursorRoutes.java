@@ -19,8 +19,8 @@ final class CursorRoutes {
 
     static List<Route> of(RecordEndpoint records, KeyListEndpoint keyList, KeyEndpoint keys) {
         return List.of(
-                route("/v1/after/records", records::records, "topic", "limit", "suffixes"),
-                route("/v1/after/stream", records::stream, "topic", "suffixes"),
+                route("/v1/after/records", records::records, "topic", "topics", "limit", "suffixes"),
+                route("/v1/after/stream", records::stream, "topic", "topics", "suffixes", "contact"),
                 route("/v1/after/keys", keyList::watch, "prefix", "stable", "suffixes"),
                 route("/v1/after/keys/**", keys::get, "history", "stable"));
     }

@@ -23,7 +23,7 @@ public final class HttpSettings {
                     + DEFAULT_PORT + ". With port 0, the system chooses a port."));
 
     public static final Setting<Boolean> READ_ONLY =
-            GROUP.add(Setting.flag("http-read-only", "Refuse broadcasts and changes of keys over HTTP."));
+            GROUP.add(Setting.flag("http-read-only", "Refuse broadcasts, consumers and changes of keys over HTTP."));
 
     public static final Setting<List<String>> HOSTS = GROUP.add(Setting.of(
                     "http-hosts",

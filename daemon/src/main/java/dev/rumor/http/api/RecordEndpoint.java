@@ -1,11 +1,11 @@
 package dev.rumor.http.api;
 
-import dev.rumor.api.Batches;
-import dev.rumor.client.ErrorCode;
+import dev.rumor.api.Session;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonObject;
@@ -13,18 +13,15 @@ import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.Route;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 
 /// Reads records. Each client occupies the memory of one batch: the node reads the next batch from the log when
 /// the socket has accepted the previous one.
 final class RecordEndpoint {
-
-    /// Each reader of records costs the event loop of the node some time for each new record.
-    static final int MAX_READERS = 1_000;
 
     /// The id of an event whose cursor does not fit into `Last-Event-ID`. Without any id, a browser would reconnect at
     /// an earlier or a later position, and would silently repeat or lose records.
@@ -32,11 +29,10 @@ final class RecordEndpoint {
 
     private final Sessions sessions;
     private final ConcurrencyLimit singleRecords = new ConcurrencyLimit();
+    private final ReaderLimit readers;
 
-    /// Belongs to the HTTP event loop.
-    private final Set<Batches<RecordBatch>> readers = new HashSet<>();
-
-    RecordEndpoint(Sessions sessions) {
+    RecordEndpoint(Sessions sessions, ReaderLimit readers) {
+        this.readers = readers;
         this.sessions = sessions;
     }
 
@@ -91,21 +87,40 @@ final class RecordEndpoint {
     private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
         Encoder encoder = new Encoder(asEvents, KeyEndpoint.flag(request, "suffixes"));
         ReadOptions options = new ReadOptions(from, request.parameter("topic"), limit);
-        return ApiResponse.after(
-                sessions.of(request).withCursorSuffixes().read(options, asEvents),
-                batches -> respond(batches, encoder));
+        Session session = sessions.of(request).withCursorSuffixes();
+        Function<RecordBatch, Part> parts = KeyEndpoint.flag(request, "contact")
+                ? new ContactEvents(session).compose(encoder::part)
+                : encoder::part;
+        return ApiResponse.after(session.read(options, topics(request), asEvents), batches -> {
+            Runnable release = readers.tryAdd().orElseThrow(() -> {
+                batches.close();
+                return ReaderLimit.refusal();
+            });
+            return new ApiResponse.Streamed(
+                    asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
+                    new BatchStream<>(batches, sessions, release, parts));
+        });
     }
 
-    private ApiResponse respond(Batches<RecordBatch> batches, Encoder encoder) {
-        if (readers.size() >= MAX_READERS) {
-            batches.close();
-            throw new HttpError(
-                    ErrorCode.OVERLOADED, "too many clients read records over HTTP: the limit is " + MAX_READERS);
+    static TopicPatterns topics(ApiRequest request) {
+        List<String> patterns = request.queryParameters().get(Route.TOPICS);
+        if (patterns == null) {
+            return TopicPatterns.ALL;
+        } else if (request.parameter("topic").isPresent()) {
+            throw HttpError.invalid("use either 'topic' or 'topics'; 'topics' can occur several times");
         }
-        readers.add(batches);
-        return new ApiResponse.Streamed(
-                encoder.asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
-                new BatchStream<>(batches, sessions, () -> readers.remove(batches), encoder::part));
+        return HttpError.parse(() -> new TopicPatterns(patterns));
+    }
+
+    /// The memory that a batch occupies until it is written.
+    static long bytes(RecordBatch batch) {
+        return batch.records().stream()
+                .mapToLong(each -> BatchStream.EVENT_BYTES + each.payload().length)
+                .sum();
+    }
+
+    static int payloadBytes(ReadEvent event) {
+        return event instanceof ReadEvent.Received received ? received.record().payload().length : 0;
     }
 
     /// Encodes the batches of one response.
@@ -128,24 +143,18 @@ final class RecordEndpoint {
             if (asEvents && batch.isEmpty()) {
                 return new Part(List.of(keepAlive()), 0, batch.isLast());
             }
-            long bytes = batch.records().stream()
-                    .mapToLong(each -> BatchStream.EVENT_BYTES + each.payload().length)
-                    .sum();
             return new Part(
                     () -> batch.steps()
                             .map(each -> piece(RecordBatch.pass(position, each, usesSuffixes)))
                             .iterator(),
-                    bytes,
+                    bytes(batch),
                     batch.isLast());
         }
 
         /// Only gaps have an event name, because `EventSource.onmessage` receives only events without a name.
         private Piece piece(ReadEvent event) {
             sentCursor = event.cursor();
-            int size = event instanceof ReadEvent.Received received
-                    ? received.record().payload().length
-                    : 0;
-            return new Piece(size, () -> {
+            return new Piece(payloadBytes(event), () -> {
                 Object json = JsonFormat.event(event);
                 String name = event instanceof ReadEvent.Gap ? "event: gap\n" : "";
                 return asEvents ? idLine(event.cursor()) + name + "data: " + json + "\n\n" : json + "\n";

@@ -85,7 +85,8 @@ public final class Routes {
         KeyEndpoint keys = new KeyEndpoint(sessions, options.isReadOnly());
         KeyListEndpoint keyList = new KeyListEndpoint(sessions);
         FolderEndpoint folders = new FolderEndpoint(sessions);
-        RecordEndpoint records = new RecordEndpoint(sessions);
+        ReaderLimit readers = new ReaderLimit();
+        RecordEndpoint records = new RecordEndpoint(sessions, readers);
         StatusEndpoint status = new StatusEndpoint(sessions);
         DashboardStream dashboard = new DashboardStream(sessions, spreads, daemonMetrics, options.isReadOnly(), loop);
         HealthEndpoint health = new HealthEndpoint(sessions, daemonMetrics, options.isJoining());
@@ -95,6 +96,7 @@ public final class Routes {
         List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
+        List<Route> consumers = new ConsumerEndpoint(sessions, readers, options.isReadOnly()).routes();
         List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
@@ -103,10 +105,10 @@ public final class Routes {
                 Route.get("/v1/keys/**", keys::get, "after", "history", "stable"),
                 Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, setParameters),
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within", "message", "author"),
-                Route.get("/v1/records", records::records, "after", "topic", "limit", "suffixes"),
+                Route.get("/v1/records", records::records, "after", "topic", "topics", "limit", "suffixes"),
                 Route.get("/v1/records/*/*", records::record),
                 Route.get("/v1/records/*/*/*", records::record), // an id of release 0.1
-                Route.get("/v1/stream", records::stream, "from", "topic", "suffixes"),
+                Route.get("/v1/stream", records::stream, "from", "topic", "topics", "suffixes", "contact"),
                 Route.get("/v1/status", status::status),
                 Route.get("/v1/status/*/*", status::receipts),
                 Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
@@ -125,7 +127,7 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.of(others, history, usage, schemas, CursorRoutes.of(records, keyList, keys))
+        return Stream.of(others, history, usage, schemas, consumers, CursorRoutes.of(records, keyList, keys))
                 .flatMap(List::stream)
                 .toList();
     }

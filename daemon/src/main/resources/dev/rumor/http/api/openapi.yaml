@@ -24,6 +24,7 @@ servers:
   - url: http://127.0.0.1:7500
 tags:
   - name: records
+  - name: consumers
   - name: keys
   - name: services
   - name: rollouts
@@ -42,7 +43,15 @@ paths:
       summary: Broadcast the body as one record.
       parameters:
         - { $ref: "#/components/parameters/topic" }
-        - { $ref: "#/components/parameters/wait" }
+        - name: wait
+          in: query
+          description: |
+            Which members must have stored the record before the response is sent: `local` (only this node), a number of
+            active members including this node, `majority`, or `all`.
+
+            `handled` waits until each consumer of the topic has handled the record. The node refuses this, and stores
+            nothing, if it is not synchronised or a member runs a release before 0.6.
+          schema: { type: string, pattern: "^(local|majority|all|handled|[0-9]{1,5})$", default: local }
         - { $ref: "#/components/parameters/within" }
       requestBody:
         description: The payload. Its largest size is `limits.max_payload` in the status of the node.
@@ -50,21 +59,24 @@ paths:
           "*/*": {}
       responses:
         "201":
-          description: This node and the requested number of members have stored the record.
+          description: |
+            This node and the requested number of members have stored the record. With `wait=handled`, there is a
+            consumer, and each one has handled the record.
           headers:
             Location: { $ref: "#/components/headers/Location" }
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
         "202":
           description: |
             This node has stored the record, but not all requested members have stored it in time. The record is still
-            being delivered, so do not broadcast it again.
+            being delivered, so do not broadcast it again. With `wait=handled`, the topic has no consumer, or one has
+            not handled the record.
           headers:
             Location: { $ref: "#/components/headers/Location" }
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
+              schema: { $ref: "#/components/schemas/BroadcastResult" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -445,6 +457,7 @@ paths:
           description: A cursor that any node returned with a record, or `start`.
           schema: { type: string, default: start }
         - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/topics" }
         - { $ref: "#/components/parameters/recordLimit" }
         - { $ref: "#/components/parameters/suffixes" }
       responses:
@@ -512,6 +525,8 @@ paths:
         the cursor has more than 32 KiB, or 4 KiB with `suffixes`, the id is `too-long`, and the node refuses it.
 
         Stored records come first, ordered by time. New records follow in the order in which they arrive at this node.
+
+        A new node answers a request from `now` with 503 until it has met its cluster.
       parameters:
         - name: Last-Event-ID
           in: header
@@ -522,7 +537,9 @@ paths:
           description: A cursor, `start` or `now`.
           schema: { type: string, default: now }
         - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/topics" }
         - { $ref: "#/components/parameters/suffixes" }
+        - { $ref: "#/components/parameters/contact" }
       responses:
         "200":
           description: An endless response. The schema describes the data of each event.
@@ -541,6 +558,7 @@ paths:
       summary: Like `GET /v1/records`, with the cursor in the body.
       parameters:
         - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/topics" }
         - { $ref: "#/components/parameters/recordLimit" }
         - { $ref: "#/components/parameters/suffixes" }
       requestBody: { $ref: "#/components/requestBodies/Cursor" }
@@ -564,7 +582,9 @@ paths:
       summary: Like `GET /v1/stream`, with the cursor in the body.
       parameters:
         - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/topics" }
         - { $ref: "#/components/parameters/suffixes" }
+        - { $ref: "#/components/parameters/contact" }
       requestBody: { $ref: "#/components/requestBodies/Cursor" }
       responses:
         "200":
@@ -632,6 +652,175 @@ paths:
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
 
+  /v1/consumers:
+    get:
+      operationId: consumers
+      tags: [consumers]
+      summary: Ask the members for the states of their consumers.
+      description: |
+        A client sees its own consumers, and those of the topics that it may read or write. A silent member delays the
+        response by a few seconds. While a member runs a release before 0.6, only the consumers of this node are
+        available, and other requests get 503 with the code `needs_upgrade`.
+      parameters:
+        - name: host
+          in: query
+          description: The name of a member, `*` for all, or empty for this node.
+          schema: { type: string, default: "*" }
+      responses:
+        "200":
+          description: The consumers.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [consumers]
+                properties:
+                  consumers: { type: array, items: { $ref: "#/components/schemas/Consumer" } }
+                additionalProperties: false
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/consumers/{name}:
+    delete:
+      operationId: removeConsumer
+      tags: [consumers]
+      summary: Remove a consumer. Only an admin can remove the consumer of another client.
+      parameters:
+        - { $ref: "#/components/parameters/consumer" }
+        - name: host
+          in: query
+          description: The name of a member, `*` for all, or empty for this node.
+          schema: { type: string, default: "" }
+      responses:
+        "200":
+          description: At least one member has removed the consumer, and no chosen member still has it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [removed_on]
+                properties:
+                  removed_on: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Name" } }
+                additionalProperties: false
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/consumers/{name}/records:
+    post:
+      operationId: consume
+      tags: [consumers]
+      summary: Create or continue a consumer of this node, and follow its records.
+      description: |
+        The response has a JSON line for each record and each gap that the consumer has not acknowledged, and an empty
+        line every two seconds while it is idle. It pauses at about 16,384 unacknowledged records. If the node ends the
+        response, the last line has `error` and `code`. With `condition_failed`, a newer request has taken over or the
+        consumer was removed, so do not connect again. A lost connection or a change of rights has no such line.
+
+        Each request sets the topics and the expiry, and keeps the position. The client needs the right `read` for all
+        topics. A node has at most 128 consumers, and 64 of one client.
+      parameters:
+        - { $ref: "#/components/parameters/consumer" }
+        - { $ref: "#/components/parameters/topics" }
+        - name: from
+          in: query
+          description: Where a new consumer starts, as a cursor, `start` or `now`. An existing one ignores it.
+          schema: { type: string, default: now }
+        - name: expire
+          in: query
+          description: The node removes the consumer after it has been stopped for this time, 1s to 36500d.
+          schema: { type: string, examples: [90s, 7d] }
+      responses:
+        "200":
+          description: An endless response. The schema describes each line that is not empty.
+          content:
+            application/x-ndjson:
+              schema: { $ref: "#/components/schemas/ConsumerLine" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/consumers/{name}/ack:
+    post:
+      operationId: acknowledge
+      tags: [consumers]
+      summary: Acknowledge records and gaps of a consumer of this node.
+      description: |
+        Each line needs its own acknowledgement, in the order of its origin. The status is 412 if an earlier one is
+        missing, and 404 if the consumer does not exist or its newest response has not delivered the record. In both
+        cases, the ids before the refused one are acknowledged. A repeated id is ignored.
+      parameters:
+        - { $ref: "#/components/parameters/consumer" }
+        - name: outcome
+          in: query
+          description: |
+            Applies to all ids. Only `handled` counts for `wait=handled`. `retrying` reports a failed attempt for one
+            id, which remains unacknowledged.
+          schema: { enum: [handled, failed, skipped, retrying], default: handled }
+        - name: reason
+          in: query
+          description: Explains an outcome other than `handled`. The node keeps 200 characters.
+          schema: { type: string }
+        - name: reply
+          in: query
+          description: A text for the sender, at most 1,024 bytes. Only with the outcome `handled`.
+          schema: { type: string }
+      requestBody:
+        description: The fields `ack` of 1 to 1,000 lines, separated by white space.
+        required: true
+        content:
+          "*/*": {}
+      responses:
+        "200":
+          description: The node has accepted all ids.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [saved]
+                properties:
+                  saved:
+                    description: False if the disk is faulty or slow. The records can then repeat after a restart.
+                    type: boolean
+                additionalProperties: false
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/handling/{origin}/{number}:
+    get:
+      operationId: handling
+      tags: [consumers]
+      summary: Ask the members what their consumers have done with a record.
+      description: |
+        Needs the right to read or write the topic. Consumers that began after the record are left out. A silent member
+        delays the response by a few seconds. While a member runs a release before 0.6, the status is 503.
+      parameters:
+        - { $ref: "#/components/parameters/origin" }
+        - { $ref: "#/components/parameters/number" }
+      responses:
+        "200":
+          description: The present results.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Handling" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/status:
     get:
       operationId: status
@@ -1813,6 +2002,28 @@ components:
         The topic, at most 255 bytes of UTF-8. Without this parameter, a broadcast has an empty topic, and a read returns
         the records of all topics.
       schema: { type: string }
+    topics:
+      name: topics
+      in: query
+      description: |
+        Topics, or prefixes that end with `*`, as in `topics=cache.*&topics=news`. Without this parameter, all topics
+        match. It cannot be combined with `topic`, in which `*` is an ordinary character.
+      explode: true
+      schema: { type: array, minItems: 1, maxItems: 32, items: { type: string } }
+    contact:
+      name: contact
+      in: query
+      description: |
+        Adds events named `contact`, which show whether the node is connected to its cluster. The first one has the
+        present state, and another one follows each change.
+      allowEmptyValue: true
+      schema: { type: boolean, default: false }
+    consumer:
+      name: name
+      in: path
+      required: true
+      description: The name of a consumer.
+      schema: { type: string, pattern: "^(?!\\.+$)[A-Za-z0-9._-]{1,64}$" }
     origin:
       name: origin
       in: path
@@ -2089,6 +2300,7 @@ components:
       oneOf:
         - { $ref: "#/components/schemas/Record" }
         - { $ref: "#/components/schemas/Gap" }
+        - { $ref: "#/components/schemas/Contact" }
         - { $ref: "#/components/schemas/Suffix" }
         - description: The data of `cursor`.
           type: object
@@ -2120,6 +2332,7 @@ components:
           contentEncoding: base64
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
+        ack: { $ref: "#/components/schemas/Ack" }
         origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
       oneOf:
         - required: [payload]
@@ -2140,10 +2353,89 @@ components:
           additionalProperties: false
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
+        ack: { $ref: "#/components/schemas/Ack" }
       oneOf:
         - required: [cursor]
         - required: [cursor_suffix]
       additionalProperties: false
+    Contact:
+      description: The data of `contact`.
+      type: object
+      required: [contact]
+      properties:
+        contact: { type: boolean, description: "False while no other member is connected, so records can be late." }
+        out_of_contact_ms: { $ref: "#/components/schemas/Count" }
+      additionalProperties: false
+    Ack:
+      description: Only for a consumer. The id to acknowledge, which is the id of a record, or the last id of a gap.
+      $ref: "#/components/schemas/Id"
+    ConsumerLine:
+      oneOf:
+        - { $ref: "#/components/schemas/Record", required: [ack] }
+        - { $ref: "#/components/schemas/Gap", required: [ack] }
+        - description: The last line.
+          type: object
+          required: [error, code]
+          properties:
+            error: { type: string, description: An explanation for people. }
+            code: { $ref: "#/components/schemas/Problem/properties/code" }
+          additionalProperties: false
+    Consumer:
+      type: object
+      required: [host, name, client, topics, state, description, needs_attention]
+      properties:
+        host: { $ref: "#/components/schemas/Name" }
+        name: { type: string }
+        client: { type: string, description: The name of the client to which it belongs. }
+        topics: { type: array, items: { type: string } }
+        state:
+          type: string
+          description: running, stuck, failing, stopped, or unknown if its host is silent. Later releases can add states.
+        description: { type: string, description: The state for people., examples: [stopped for 2 h] }
+        needs_attention: { type: boolean, description: "It is stuck, failing, or stopped while records wait for it." }
+        lag:
+          description: The records and gaps that it has not acknowledged. Absent if its host is silent.
+          $ref: "#/components/schemas/Count"
+        expiry_ms: { $ref: "#/components/schemas/Count" }
+        last_failure:
+          type: object
+          required: [id, reason, time]
+          properties:
+            id: { $ref: "#/components/schemas/Id" }
+            reason: { type: string }
+            time: { $ref: "#/components/schemas/Time" }
+          additionalProperties: false
+      additionalProperties: false
+    Handling:
+      type: object
+      required: [id, handled, hosts, handled_hosts, consumers]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        handled: { type: boolean, description: "There is a consumer, and each one has handled the record." }
+        hosts: { type: integer, description: The hosts that have a consumer of the record. }
+        handled_hosts: { type: integer, description: The hosts on which each consumer has handled it. }
+        consumers:
+          type: array
+          items:
+            type: object
+            required: [host, name, state, description]
+            properties:
+              host: { $ref: "#/components/schemas/Name" }
+              name: { type: string }
+              state:
+                type: string
+                description: >-
+                  handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
+                  states.
+              description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
+              reply: { type: string, description: Only for a client that may read the topic. }
+            additionalProperties: false
+      additionalProperties: false
+    BroadcastResult:
+      description: The second form applies to `wait=handled`.
+      oneOf:
+        - { $ref: "#/components/schemas/Acknowledged" }
+        - { $ref: "#/components/schemas/Handling" }
     Member:
       type: object
       required: [name, state, reachability, ephemeral, joined, addresses, version]
@@ -2186,7 +2478,8 @@ components:
                 type: string
                 description: >-
                   absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
-                  secret_file, file, watcher, late_write, deletions, access or unknown. Later releases can add kinds.
+                  secret_file, file, watcher, late_write, deletions, access, consumer or unknown. Later releases can
+                  add kinds.
               member: { $ref: "#/components/schemas/Name" }
               message: { type: string }
               remedy: { type: string }

@@ -10,13 +10,18 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.records.CursorCodec;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// Reads records as server-sent events.
@@ -74,18 +79,97 @@ class HttpReadersIT {
         Rumor node = nodes.start("n1", Map.of("http-max-connections", "2000"));
         List<EventStreamClient> readers = new ArrayList<>();
         try {
-            while (readers.size() < RecordEndpoint.MAX_READERS) {
+            while (readers.size() < ReaderLimit.MAX_READERS) {
                 readers.add(stream(node, "now"));
             }
             assertThat(http.get(node, "/v1/records").body()).contains("overloaded", "the limit is 1000");
+            assertThat(http.send(node, "POST", "/v1/consumers/purge/records", "")
+                            .body())
+                    .contains("overloaded", "the limit is 1000");
+            assertThat(node.consumers("").join()).isEmpty();
             assertThat(http.get(node, "/v1/keys").statusCode()).isEqualTo(200);
             readers.removeLast().close();
+            await().until(() -> http.get(node, "/v1/records").statusCode() == 200);
+
+            assertThat(http.send(node, "POST", "/v1/consumers/purge/records?from=nowhere", "")
+                            .statusCode())
+                    .isEqualTo(400);
+            try (HttpConsumer _ = new HttpConsumer(http, node, "purge", "")) {
+                assertThat(http.get(node, "/v1/records").statusCode()).isEqualTo(503);
+            }
             await().until(() -> http.get(node, "/v1/records").statusCode() == 200);
         } finally {
             for (EventStreamClient each : readers) {
                 each.close();
             }
         }
+    }
+
+    @Test
+    void topicsArePatternsAndTopicIsLiteral() throws Exception {
+        Rumor node = nodes.start("n1");
+        for (String topic : List.of("cache.a", "cache.*", "a,b", "a", "news")) {
+            node.broadcast(topic, new byte[0]).join();
+        }
+        String query = "?topics=cache.*&topics=a,b";
+        assertThat(topics(http.get(node, "/v1/records" + query))).containsExactly("cache.a", "cache.*", "a,b");
+        assertThat(topics(http.send(node, "POST", "/v1/after/records?topics=a*", "start")))
+                .containsExactly("a,b", "a");
+        assertThat(topics(http.get(node, "/v1/records?topic=cache.*"))).containsExactly("cache.*");
+        try (EventStreamClient stream = new EventStreamClient(http.address(node), "/v1/stream?topics=n*", "start")) {
+            assertThat(stream.next().get("topic").asString()).isEqualTo("news");
+        }
+        Map.of(
+                        "topics=*.a",
+                        "* is allowed only at the end",
+                        "topics=a&topic=a",
+                        "either 'topic' or 'topics'",
+                        "topic=a&topic=b",
+                        "occurs more than once",
+                        IntStream.range(0, 33).mapToObj(k -> "topics=" + k).collect(Collectors.joining("&")),
+                        "1 to 32")
+                .forEach((invalid, words) -> assertThat(http.send(node, "POST", "/v1/after/stream?" + invalid, "now")
+                                .body())
+                        .contains("\"status\":400", words));
+    }
+
+    private static List<String> topics(HttpResponse<String> response) {
+        return response.body()
+                .lines()
+                .map(line -> HttpTestClient.json(line).get("topic").asString())
+                .toList();
+    }
+
+    @Test
+    void onlyAStreamThatAsksLearnsOfTheContact(@TempDir Path directory) throws Exception {
+        Rumor seed = nodes.startDurable("seed", directory);
+        String address = TestNodes.address(seed);
+        Rumor node = nodes.start("n1", seed).ready().join();
+        await().until(() -> TestNodes.seesCompleteCluster(node, 2));
+        try (EventStreamClient asking = new EventStreamClient(http.address(node), "/v1/stream?contact", "");
+                EventStreamClient plain = stream(node, "now")) {
+            assertThat(asking.event()).containsExactly("event: contact", "data: {\"contact\":true}");
+            seed.close();
+            assertThat(asking.next().toString()).startsWith("{\"contact\":false,\"out_of_contact_ms\":");
+            nodes.startDurable("seed", directory, "listen", address);
+            assertThat(asking.next().toString()).isEqualTo("{\"contact\":true}");
+
+            node.broadcast("", "hello".getBytes(UTF_8)).join();
+            assertThat(List.of(asking.next(), plain.next())).allMatch(each -> each.has("payload"));
+        }
+    }
+
+    @Test
+    void aNewNodeRefusesToReadFromNowUntilItHasMetItsCluster() throws Exception {
+        Rumor seed = nodes.start("seed");
+        seed.close();
+        Rumor node = nodes.start("new", seed);
+        Stream.of("GET /v1/stream", "POST /v1/consumers/purge/records", "POST /v1/broadcast?wait=handled")
+                .parallel()
+                .map(line -> http.send(node, line.split(" ")[0], line.split(" ")[1], "")
+                        .body())
+                .forEach(body -> assertThat(body).contains("\"status\":503", "not_ready", TestNodes.address(seed)));
+        assertThat(http.get(node, "/v1/records").body()).isEmpty();
     }
 
     private static void broadcast(List<Rumor> nodes) {

@@ -89,8 +89,12 @@ class HttpSecurityIT {
     }
 
     private Iterator<String> events(Token token, String path) throws Exception {
+        return events(token, "GET", path);
+    }
+
+    private Iterator<String> events(Token token, String method, String path) throws Exception {
         return client.send(
-                        request(token, "GET " + path)
+                        request(token, method + " " + path)
                                 .header("Accept", "text/event-stream")
                                 .build(),
                         BodyHandlers.ofLines())
@@ -149,6 +153,35 @@ class HttpSecurityIT {
         assertThat(send(billing, "GET " + hidden).body()).doesNotContain("wages");
         assertThat(send(billing, "GET /v1/records").body()).contains("visible").doesNotContain("hidden");
         assertThat(events(billing, "/v1/stream?from=start").next()).contains("visible");
+    }
+
+    @Test
+    void aConsumerNeedsOnlyTheRightToReadAndBelongsToItsClient() throws Exception {
+        start("read orders.*", false);
+        Iterator<String> own = events(billing, "POST", "/v1/consumers/own/records?topics=orders.*");
+        Iterator<String> other = events(admin, "POST", "/v1/consumers/other/records?topics=wages");
+        expect(201, admin, "POST /v1/broadcast?topic=wages x", "POST /v1/broadcast?topic=orders.new x");
+        String order = HttpTestClient.json(own.next()).get("ack").asString();
+        String wage = HttpTestClient.json(other.next()).get("ack").asString();
+        expect(
+                403,
+                billing,
+                "POST /v1/consumers/all/records",
+                "POST /v1/consumers/other/records?topics=orders.*",
+                "POST /v1/consumers/other/ack " + wage,
+                "DELETE /v1/consumers/other",
+                "GET /v1/handling/" + wage,
+                "GET /v1/records?topics=wages*",
+                "POST /v1/broadcast?topic=orders.new&wait=handled x");
+        expect(200, billing, "POST /v1/consumers/own/ack " + order, "GET /v1/handling/" + order);
+        assertThat(send(billing, "GET /v1/consumers").body())
+                .contains("orders.*")
+                .doesNotContain("wages");
+
+        grant("get *");
+        security.refresh(NOPLogger.NOP_LOGGER);
+        assertThatThrownBy(own::next).isInstanceOf(UncheckedIOException.class);
+        expect(200, billing, "DELETE /v1/consumers/own");
     }
 
     @Test

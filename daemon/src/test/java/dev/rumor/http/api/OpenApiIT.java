@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Checks that `openapi.yaml` describes all operations of a running node, and no others.
 class OpenApiIT {
@@ -56,6 +57,7 @@ class OpenApiIT {
         checkDeployments(withLargeValues);
         checkSchemas(withLargeValues);
         checkUsage(node);
+        checkConsumers(node);
         checkErrors(node);
         assertThat(api.checked().stream()
                         .map(each -> each.replaceAll(" [0-9]+$", ""))
@@ -245,6 +247,35 @@ class OpenApiIT {
                         send(node, "DELETE", "/v1/usage", "/v1/usage?prefix=f/&client=curl", ""),
                         send(node, "DELETE", "/v1/usage/{key}", "/v1/usage/f/a?client=curl", "")))
                 .allMatch(each -> each.statusCode() == 200);
+    }
+
+    private void checkConsumers(Rumor node) throws Exception {
+        String path = "/v1/consumers/{name}";
+        try (HttpConsumer consumer = new HttpConsumer(http, node, "c", "?topics=c.*&expire=1d")) {
+            HttpResponse<String> late =
+                    send(node, "POST", "/v1/broadcast", "/v1/broadcast?topic=c.a&wait=handled&within=1ms", "");
+            assertThat(late.statusCode()).isEqualTo(202);
+            JsonNode record = consumer.next();
+            String id = record.get("ack").asString();
+            change(node, "POST", path + "/ack", "?outcome=retrying&reason=busy", id, 200);
+            get(node, "/v1/consumers", "/v1/consumers", 200);
+            change(node, "POST", path + "/ack", "?reply=done", id, 200);
+            change(node, "POST", path + "/ack", "", id.replaceAll("/.*", "/w00000000000"), 404);
+            get(node, "/v1/handling/{origin}/{number}", "/v1/handling/" + id, 200);
+            change(node, "DELETE", path, "", "", 200);
+            change(node, "DELETE", path, "", "", 404);
+            api.check(
+                    "POST",
+                    path + "/records",
+                    consumer.response(),
+                    List.of(record.toString(), consumer.next().toString()));
+        }
+        checkEvents(node, "/v1/stream", "/v1/stream?contact&topics=*&from=start", 2);
+    }
+
+    private void change(Rumor node, String method, String path, String query, String body, int status) {
+        HttpResponse<String> response = send(node, method, path, path.replace("{name}", "c") + query, body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
     }
 
     private void change(Rumor node, String method, String path, String id, String body) {

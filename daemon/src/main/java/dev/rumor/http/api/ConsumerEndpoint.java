@@ -1,0 +1,130 @@
+package dev.rumor.http.api;
+
+import dev.rumor.api.Consumers;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Handling;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.json.ConsumerJson;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.HttpError;
+import dev.rumor.http.Route;
+import dev.rumor.http.Worker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/// Runs, lists and removes consumers, and shows their results.
+@NullMarked
+record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOnly) {
+
+    /// An acknowledgement arrives on another connection than its record, and the client has no number for that one.
+    private static final long ANY_CONNECTION = 0;
+
+    List<Route> routes() {
+        return List.of(
+                Route.get("/v1/consumers", this::list, "host"),
+                Route.write("DELETE", "/v1/consumers/*", 0, this::remove, "host"),
+                Route.write("POST", "/v1/consumers/*/records", 0, this::consume, Route.TOPICS, "from", "expire"),
+                Route.write(
+                        "POST",
+                        "/v1/consumers/*/ack",
+                        AckRequest.MAX_BODY_BYTES,
+                        this::acknowledge,
+                        "outcome",
+                        "reason",
+                        "reply"),
+                Route.get("/v1/handling/*/*", this::handling));
+    }
+
+    private Consumers consumers(ApiRequest request) {
+        return sessions.of(request).consumers();
+    }
+
+    /// The name in the path of a request that changes this consumer.
+    private String nameToChange(ApiRequest request) {
+        if (isReadOnly) {
+            throw new HttpError(
+                    ErrorCode.DENIED, "this node refuses to run or remove consumers over HTTP (--http-read-only)");
+        }
+        return HttpError.parse(
+                () -> ConsumerOptions.checkName(request.pathParameters().getFirst()));
+    }
+
+    private ApiResponse consume(ApiRequest request) {
+        String name = nameToChange(request);
+        ConsumerOptions options = HttpError.parse(() -> new ConsumerOptions(
+                name,
+                RecordEndpoint.topics(request),
+                request.parameter("from").orElse(ReadOptions.now().from()),
+                request.parameter("expire").map(ConsumerEndpoint::expiry)));
+        return new ApiResponse.WithStreamPlace(() -> open(request, options));
+    }
+
+    private static Duration expiry(String text) {
+        return Quantity.parseDuration(text)
+                .orElseThrow(() -> HttpError.invalid(
+                        "the parameter 'expire' must be a time such as 90s or 7d, not '" + text + "'"));
+    }
+
+    /// The limit is checked first, because a refused request must not create a consumer or end its connection.
+    private ApiResponse open(ApiRequest request, ConsumerOptions options) {
+        Runnable release = readers.tryAdd().orElseThrow(ReaderLimit::refusal);
+        AtomicBoolean hasStream = new AtomicBoolean();
+        request.answered().thenRun(() -> {
+            if (!hasStream.get()) {
+                release.run();
+            }
+        });
+        return ApiResponse.after(consumers(request).open(options, ANY_CONNECTION), stream -> {
+            hasStream.set(true);
+            return new ApiResponse.Streamed(
+                    ApiResponse.JSON_LINES,
+                    new BatchStream<>(stream, sessions, release, new ConsumerLines(stream)::part),
+                    true);
+        });
+    }
+
+    private ApiResponse acknowledge(ApiRequest request) {
+        return ApiResponse.after(
+                consumers(request).acknowledge(nameToChange(request), ANY_CONNECTION, AckRequest.parse(request), true),
+                isSaved -> ApiResponse.json(new JsonObject().put("saved", isSaved)));
+    }
+
+    private ApiResponse list(ApiRequest request) {
+        return ApiResponse.after(
+                consumers(request).list(request.parameter("host").orElse("*")),
+                all -> Worker.RESPONSES.respond(() -> ApiResponse.json(ConsumerJson.consumers(all))));
+    }
+
+    private ApiResponse remove(ApiRequest request) {
+        String name = nameToChange(request);
+        String host = request.parameter("host").orElse("");
+        return ApiResponse.after(consumers(request).remove(name, host), hosts -> {
+            if (hosts.isEmpty()) {
+                String place = host.isEmpty() ? "this node" : host.equals("*") ? "any member" : host;
+                throw new HttpError(ErrorCode.NOT_KNOWN, "there is no consumer '" + name + "' on " + place);
+            }
+            return ApiResponse.json(ConsumerJson.removed(hosts));
+        });
+    }
+
+    private ApiResponse handling(ApiRequest request) {
+        return ApiResponse.after(
+                consumers(request).handling(StatusEndpoint.recordId(request)),
+                handling -> encode(handling, ApiResponse::json));
+    }
+
+    static ApiResponse encode(Handling handling, Function<JsonObject, ApiResponse> response) {
+        long bytes = handling.consumers().stream()
+                .mapToLong(each ->
+                        BatchStream.EVENT_BYTES + each.reply().orElse("").length())
+                .sum();
+        return ApiResponse.encoding(bytes, () -> response.apply(ConsumerJson.handling(handling)));
+    }
+}

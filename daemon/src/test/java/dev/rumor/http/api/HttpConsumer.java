@@ -1,0 +1,61 @@
+package dev.rumor.http.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.node.Rumor;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import tools.jackson.databind.JsonNode;
+
+/// Reads the lines of a consumer.
+final class HttpConsumer implements AutoCloseable {
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpResponse<InputStream> response;
+    private final BufferedReader lines;
+
+    HttpConsumer(HttpTestClient http, Rumor node, String name, String query) throws IOException, InterruptedException {
+        response = client.send(
+                http.request(node, "/v1/consumers/" + name + "/records" + query)
+                        .POST(BodyPublishers.noBody())
+                        .build(),
+                BodyHandlers.ofInputStream());
+        lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8));
+        assertThat(response.statusCode()).isEqualTo(200);
+    }
+
+    HttpResponse<?> response() {
+        return response;
+    }
+
+    /// Null after the complete response.
+    String line() throws IOException {
+        return lines.readLine();
+    }
+
+    /// The next line that is not empty.
+    JsonNode next() throws IOException {
+        String line = line();
+        while (line.isEmpty()) {
+            line = line();
+        }
+        return HttpTestClient.json(line);
+    }
+
+    String nextAck() throws IOException {
+        return next().get("ack").asString();
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

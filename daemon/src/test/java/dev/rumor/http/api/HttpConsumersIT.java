@@ -1,0 +1,256 @@
+package dev.rumor.http.api;
+
+import static dev.rumor.http.api.HttpTestClient.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/// Runs consumers over HTTP, and waits for them.
+class HttpConsumersIT {
+
+    private static final String RECORDS = "/v1/consumers/purge/records";
+    private static final String ACK = "/v1/consumers/purge/ack";
+    private static final List<String> CHANGES =
+            List.of("POST " + RECORDS, "POST " + ACK, "DELETE /v1/consumers/purge", "POST /v1/broadcast?wait=handled");
+
+    @TempDir
+    private Path directory;
+
+    private final HttpTestClient http = new HttpTestClient();
+    private final TestNodes nodes = new TestNodes(http::start);
+
+    @AfterEach
+    void closeAll() {
+        nodes.close();
+        http.close();
+    }
+
+    private HttpConsumer consume(Rumor node) throws Exception {
+        return new HttpConsumer(http, node, "purge", "?topics=cache.*");
+    }
+
+    private static String send(Rumor node, String text) {
+        return node.broadcast("cache.pages", text.getBytes(UTF_8)).join().toString();
+    }
+
+    private HttpResponse<String> post(Rumor node, String path, String body) {
+        return http.send(node, "POST", path, body);
+    }
+
+    private void acknowledge(Rumor node, String query, String ids) {
+        HttpResponse<String> response = post(node, ACK + query, ids);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+
+    private JsonNode consumers(Rumor node, String query) {
+        return json(http.get(node, "/v1/consumers" + query)).get("consumers");
+    }
+
+    private String result(Rumor node, String id) {
+        return json(http.get(node, "/v1/handling/" + id))
+                .at("/consumers/0/description")
+                .asString();
+    }
+
+    private static void assertRefused(HttpResponse<String> response, int status, String words) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(json(response).get("detail").asString()).contains(words);
+    }
+
+    @Test
+    void aConsumerContinuesAfterItsLastAcknowledgementThroughARestart() throws Exception {
+        Rumor first = nodes.startDurable("n1", directory);
+        send(first, "old");
+        try (HttpConsumer purge = consume(first)) {
+            first.broadcast("news", new byte[0]).join();
+            List<String> ids = List.of(send(first, "one"), send(first, "two"), send(first, "three"));
+            assertThat(List.of(purge.nextAck(), purge.nextAck(), purge.nextAck()))
+                    .isEqualTo(ids);
+            assertThat(post(first, ACK, " " + ids.get(0) + "\r\n" + ids.get(1) + "\n")
+                            .body())
+                    .isEqualTo("{\"saved\":true}\n");
+        }
+        await().until(() -> consumers(first, "").at("/0/state").asString().equals("stopped"));
+        first.close();
+
+        try (HttpConsumer purge = consume(nodes.startDurable("n1", directory))) {
+            assertThat(purge.next().get("payload").asString()).isEqualTo("three");
+            assertThat(purge.line()).as("a sign of life").isEmpty();
+            assertThat(purge.response().headers().firstValue("x-accel-buffering"))
+                    .contains("no");
+        }
+    }
+
+    @Test
+    void theLastLineNamesANewerConnectionOrARemoval() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer older = consume(node)) {
+            String id = send(node, "one");
+            assertThat(older.nextAck()).isEqualTo(id);
+            try (HttpConsumer newer = consume(node)) {
+                assertEnds(older, "a newer connection has taken over the consumer 'purge'");
+                assertThat(newer.nextAck()).isEqualTo(id);
+
+                assertThat(http.send(node, "DELETE", "/v1/consumers/purge", "").body())
+                        .isEqualTo("{\"removed_on\":[\"n1\"]}\n");
+                assertEnds(newer, "the consumer 'purge' was removed");
+            }
+            assertRefused(post(node, ACK, id), 404, "this node has no consumer");
+            assertRefused(
+                    http.send(node, "DELETE", "/v1/consumers/purge", ""), 404, "no consumer 'purge' on this node");
+        }
+    }
+
+    private static void assertEnds(HttpConsumer consumer, String error) throws Exception {
+        assertThat(consumer.next().toString()).isEqualTo("{\"error\":\"" + error + "\",\"code\":\"condition_failed\"}");
+        assertThat(consumer.line()).isNull();
+    }
+
+    @Test
+    void aGapIsAcknowledgedWithItsLastId() throws Exception {
+        Rumor node = nodes.startDurable("n1", directory, "retain-for", "1s");
+        consume(node).close();
+        await().until(() -> consumers(node, "").at("/0/state").asString().equals("stopped"));
+        send(node, "one");
+        String last = send(node, "two");
+        await().until(() -> http.get(node, "/v1/records/" + last).statusCode() == 404);
+        try (HttpConsumer purge = consume(node)) {
+            JsonNode gap = purge.next();
+            assertThat(gap.get("ack")).isEqualTo(gap.at("/gap/to")).isNotEqualTo(gap.at("/gap/from"));
+            acknowledge(node, "", gap.get("ack").asString());
+            await().until(() -> consumers(node, "").at("/0/lag").asLong() == 0);
+        }
+    }
+
+    @Test
+    void aBroadcastWaitsForTheConsumerOfAnotherHostAndReturnsItsReply() throws Exception {
+        Rumor sender = nodes.start("n1");
+        String broadcast = "/v1/broadcast?topic=cache.pages&wait=handled&within=24h";
+        HttpResponse<String> unheard = post(sender, broadcast, "");
+        assertThat(unheard.statusCode()).isEqualTo(202);
+        assertThat(unheard.body()).contains("\"handled\":false,\"hosts\":0");
+
+        Rumor web = nodes.start("web", sender);
+        try (HttpConsumer purge = consume(web)) {
+            await().until(() -> consumers(sender, "").size() == 1);
+            var waiting =
+                    CompletableFuture.supplyAsync(() -> post(sender, broadcast, "/prices"), Thread::startVirtualThread);
+            String id = purge.nextAck();
+            assertThat(result(sender, id)).isEqualTo("waiting");
+            acknowledge(web, "?reply=gel%C3%B6scht%0A", id);
+            assertThat(waiting.get().statusCode()).isEqualTo(201);
+            assertThat(waiting.get().headers().firstValue("location")).contains("/v1/records/" + id);
+            assertThat(json(waiting.get()).at("/consumers/0/reply").asString()).isEqualTo("gelöscht\n");
+
+            waiting = CompletableFuture.supplyAsync(() -> post(sender, broadcast, "/"), Thread::startVirtualThread);
+            acknowledge(web, "?outcome=skipped&reason=too+old", purge.nextAck());
+            assertThat(waiting.get().statusCode()).isEqualTo(202);
+            assertThat(waiting.get().body()).contains("skipped: too old");
+        }
+        assertThat(consumers(sender, "?host=n1")).isEmpty();
+        assertRefused(http.get(sender, "/v1/consumers?host=n9"), 404, "no member has the name");
+        assertRefused(http.send(sender, "DELETE", "/v1/consumers/purge", ""), 404, "on this node");
+        assertThat(http.send(sender, "DELETE", "/v1/consumers/purge?host=*", "").body())
+                .contains("[\"web\"]");
+    }
+
+    @Test
+    void aFailedAttemptKeepsTheRecordAndAFailureEndsIt() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = new HttpConsumer(http, node, "purge", "?expire=2h")) {
+            send(node, "one");
+            String id = purge.nextAck();
+            acknowledge(node, "?outcome=retrying&reason=busy", id);
+            assertThat(result(node, id)).isEqualTo("failing: busy");
+            assertThat(consumers(node, "").toString())
+                    .contains("\"needs_attention\":true,\"lag\":1,\"expiry_ms\":7200000");
+            acknowledge(node, "?outcome=failed&reason=broken", id);
+            acknowledge(node, "", id);
+            assertThat(result(node, id)).isEqualTo("failed: broken");
+        }
+    }
+
+    @Test
+    void anInvalidAcknowledgementChangesNothing() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = consume(node)) {
+            List<String> ids = new ArrayList<>();
+            while (ids.size() <= AckRequest.MAX_IDS) {
+                send(node, "");
+                ids.add(purge.nextAck());
+            }
+            String id = ids.getFirst();
+            assertRefused(post(node, ACK, ids.get(1)), 412, "acknowledge " + id + " before " + ids.get(1));
+            assertRefused(post(node, ACK, "n9~000000/000000000001"), 404, "has not received");
+            assertRefused(post(node, ACK, String.join(" ", ids)), 413, "1001 ids, and the limit is 1000");
+            assertRefused(post(node, ACK + "?reply=" + "x".repeat(1_025), id), 413, "the limit is 1024");
+            assertRefused(post(node, ACK, " "), 400, "the field 'ack'");
+            assertRefused(post(node, ACK, id + " next"), 400, "'next' is not a record id");
+            assertRefused(post(node, ACK + "?outcome=done", id), 400, "handled, failed, skipped or retrying");
+            assertRefused(post(node, ACK + "?reason=x", id), 400, "needs 'outcome'");
+            assertRefused(post(node, ACK + "?outcome=failed&reply=x", id), 400, "use 'reason'");
+            assertRefused(post(node, ACK + "?outcome=retrying", id + " " + ids.get(1)), 400, "one id");
+            assertThat(result(node, id)).isEqualTo("waiting");
+
+            acknowledge(node, "", String.join("\n", ids.subList(0, AckRequest.MAX_IDS)));
+            assertThat(result(node, ids.get(AckRequest.MAX_IDS - 1))).isEqualTo("handled");
+            assertThat(result(node, ids.getLast())).isEqualTo("waiting");
+        }
+    }
+
+    @Test
+    void anInvalidRequestCreatesAndStoresNothing() throws Exception {
+        Rumor node = nodes.start("n1");
+        assertRefused(post(node, "/v1/consumers/a:b/records", ""), 400, "1 to 64 of");
+        assertRefused(post(node, RECORDS + "?expire=soon", ""), 400, "such as 90s");
+        assertRefused(post(node, RECORDS + "?expire=1ms", ""), 400, "must be 1 s to");
+        assertRefused(post(node, RECORDS + "?from=nowhere", ""), 400, "cursor");
+        assertRefused(post(node, RECORDS + "?topic=a", ""), 400, "known parameters: expire, from, topics");
+        assertRefused(http.get(node, RECORDS), 405, "supports only POST");
+        assertRefused(post(node, "/v1/broadcast?wait=handled&within=25h", ""), 400, "24");
+        assertRefused(http.send(node, "PUT", "/v1/keys/a?wait=handled", ""), 400, "only to broadcasts");
+        assertRefused(post(node, "/v1/revert/a?wait=handled", ""), 400, "only to broadcasts");
+        assertThat(consumers(node, "")).isEmpty();
+        assertThat(http.get(node, "/v1/records").body()).isEmpty();
+    }
+
+    @Test
+    void aRequestAboveTheLimitOfStreamsDoesNotTakeOver() throws Exception {
+        Rumor node = nodes.start("n1", Map.of("http-max-streams", "1"));
+        try (HttpConsumer purge = consume(node)) {
+            assertRefused(post(node, RECORDS, ""), 503, "--http-max-streams");
+            String id = send(node, "one");
+            assertThat(purge.nextAck()).isEqualTo(id);
+        }
+    }
+
+    @Test
+    void aReadOnlyNodeAndAPageOfAnotherOriginChangeNoConsumer() throws Exception {
+        Rumor readOnly = nodes.start("n1", Map.of("http-read-only", "true"));
+        Rumor node = nodes.start("n2");
+        for (String line : CHANGES) {
+            String[] parts = line.split(" ");
+            assertRefused(http.send(readOnly, parts[0], parts[1], ""), 403, "--http-read-only");
+            var foreign = http.request(node, parts[1]).header("Origin", "https://other.example");
+            assertRefused(
+                    http.send(foreign.method(parts[0], BodyPublishers.noBody()).build()), 403, "another origin");
+        }
+        assertThat(consumers(readOnly, "")).isEmpty();
+        assertThat(http.get(readOnly, "/v1/handling/" + send(readOnly, "one")).statusCode())
+                .isEqualTo(200);
+    }
+}
