@@ -9,9 +9,15 @@ import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 
 /// Standard output: buffered and in UTF-8. Unlike a `PrintStream`, it reports failed writes.
+///
+/// Each write consists of whole lines, so a signal leaves no part of a line in a pipe, unless that line is longer than
+/// the buffer.
 public final class Output {
 
-    private static final int BUFFER_BYTES = 64 << 10;
+    /// Linux writes up to this size to a pipe either completely or not at all.
+    private static final int BUFFER_BYTES = 4 << 10;
+
+    private static final byte[] LINE_BREAK = {'\n'};
 
     /// The program that reads the output has closed the pipe, for example `head` after ten lines. This is not an
     /// error.
@@ -24,24 +30,38 @@ public final class Output {
     }
 
     private final OutputStream stream;
+    private long bufferedBytes;
 
     Output(OutputStream stream) {
         this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
     }
 
     public void println(Object line) {
-        try {
-            stream.write(line.toString().getBytes(StandardCharsets.UTF_8));
-            stream.write('\n');
-        } catch (IOException e) {
-            throw failure(e);
+        printLine(line.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Writes bytes and a line break.
+    public void printLine(byte[] line) {
+        if (!hasRoomFor(line)) {
+            flush();
         }
+        print(line);
+        print(LINE_BREAK);
+        if (bufferedBytes > BUFFER_BYTES) {
+            flush();
+        }
+    }
+
+    /// Whether [#printLine] only adds this line to the buffer.
+    public boolean hasRoomFor(byte[] line) {
+        return bufferedBytes + line.length < BUFFER_BYTES;
     }
 
     /// Writes bytes without a line break.
     public void print(byte[] bytes) {
         try {
             stream.write(bytes);
+            bufferedBytes += bytes.length;
         } catch (IOException e) {
             throw failure(e);
         }
@@ -50,6 +70,7 @@ public final class Output {
     public void flush() {
         try {
             stream.flush();
+            bufferedBytes = 0;
         } catch (IOException e) {
             throw failure(e);
         }
