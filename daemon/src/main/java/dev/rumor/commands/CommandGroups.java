@@ -27,7 +27,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                 + group(help, "Change safely", "deploy", "rollout", "history", "revert", "usage", "schema")
                 + group(help, "Check the cluster", "doctor", "status", "members")
                 + group(help, "Connect programs", "apply", "service", "consul")
-                + group(help, "Send messages", "broadcast", "read", "tail")
+                + group(help, "Send messages", "broadcast", "read", "tail", "consumers")
                 + group(help, "Manage access", "access", "init", "secret", "token")
                 + group(help, "Copy data", "import", "export", "backup", "restore")
                 + group(help, "Run and remove nodes", "daemon", "leave", "evict", "data")

@@ -13,6 +13,7 @@ import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.JsonFormat;
+import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -31,7 +33,8 @@ public final class BroadcastCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Broadcast a text, or the lines of a file or of standard input, to all members of the cluster.",
         "",
-        "Each line becomes one record. LF or CRLF ends a line. An empty line becomes an empty record.",
+        "Each line becomes one record. LF or CRLF ends a line. An empty line becomes an empty record. With "
+                + "--whole, all of the input is one record.",
         "",
         "Prints the id of each record when the node has stored it. After a failure, standard error "
                 + "names the first line that was not confirmed. No line is stored after a refused one. The command "
@@ -42,6 +45,11 @@ public final class BroadcastCommand implements Callable<Integer> {
         "",
         "With --json, prints an object for each record with the key id. With --wait, the object also has the keys "
                 + "reached (true or false) and missing (the members that have not stored the record).",
+        "",
+        "With --wait handled, the command waits until each consumer of the topic has handled the record. It lists the "
+                + "other consumers and the replies, and exits with code 4 unless a consumer exists and all have "
+                + "handled the record. With --json, the keys are id, handled, hosts, handled_hosts and consumers "
+                + "(objects with host, name, state, description and reply).",
         ""
     };
 
@@ -53,8 +61,9 @@ public final class BroadcastCommand implements Callable<Integer> {
     private boolean json;
     private boolean quiet;
     private boolean raw;
+    private boolean whole;
     private String text;
-    private final WaitOptions waitOptions = new WaitOptions();
+    private final WaitOptions waitOptions = new WaitOptions(true);
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
     private Wait wait;
@@ -81,6 +90,10 @@ public final class BroadcastCommand implements Callable<Integer> {
                         File::new,
                         value -> file = value)
                 .flag("--raw", "Keep a byte order mark, and a CR at the end of a line.", value -> raw = value)
+                .flag(
+                        "--whole",
+                        "Broadcast the file or standard input as one record, unchanged.",
+                        value -> whole = value)
                 .flag("--json", "Print JSON.", value -> json = value)
                 .flag("--quiet", "Do not print record ids.", value -> quiet = value)
                 .parameter(
@@ -101,7 +114,8 @@ public final class BroadcastCommand implements Callable<Integer> {
             return broadcastText();
         }
         try (InputStream opened = file == null ? null : open(file)) {
-            return connectAndBroadcast(opened == null ? stdio.in() : opened);
+            InputStream input = opened == null ? stdio.in() : opened;
+            return whole ? broadcastWhole(input) : connectAndBroadcast(input);
         }
     }
 
@@ -119,6 +133,9 @@ public final class BroadcastCommand implements Callable<Integer> {
     private void checkUsage() {
         if (text != null && file != null) {
             throw new ParameterException(spec.commandLine(), "TEXT and --file cannot be combined");
+        }
+        if (text != null && whole) {
+            throw new ParameterException(spec.commandLine(), "TEXT and --whole cannot be combined");
         }
         if (json && quiet) {
             throw new ParameterException(spec.commandLine(), "--json and --quiet cannot be combined");
@@ -149,10 +166,43 @@ public final class BroadcastCommand implements Callable<Integer> {
 
     private int broadcastText() {
         try (RumorClient client = node.connect()) {
-            printIds(client.broadcast(topic, text.getBytes(StandardCharsets.UTF_8), wait));
-            stdio.out().flush();
-            return reportMissingReceipts();
+            return broadcastOne(client, text.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    private int broadcastWhole(InputStream input) {
+        try (RumorClient client = node.connect()) {
+            int limit = (int) Math.min(client.status().limits().maxPayload(), RumorClient.MAX_PAYLOAD_BYTES);
+            if (file == null && stdio.isInteractive()) {
+                stdio.writeError("Reading one record from standard input. Press Ctrl-D to finish.\n");
+            }
+            byte[] payload = input.readNBytes(limit + 1);
+            if (payload.length > limit) {
+                throw RumorException.failed("the input has more than " + Quantity.number(limit)
+                        + " bytes, the node's limit for a record (--max-payload); nothing was stored");
+            }
+            return broadcastOne(client, payload);
+        } catch (IOException e) {
+            throw RumorException.failed("cannot read the input: " + e.getMessage());
+        }
+    }
+
+    private int broadcastOne(RumorClient client, byte[] payload) {
+        Optional<HandledBroadcaster> handled = handledBroadcaster(client);
+        if (handled.isPresent()) {
+            return handled.get().send(payload);
+        }
+        printIds(client.broadcast(topic, payload, wait));
+        stdio.out().flush();
+        return reportMissingReceipts();
+    }
+
+    /// Empty without `--wait handled`.
+    private Optional<HandledBroadcaster> handledBroadcaster(RumorClient client) {
+        return waitOptions
+                .handledWithin()
+                .map(within -> new HandledBroadcaster(
+                        payload -> client.broadcastHandled(topic, payload, within), json, quiet, stdio));
     }
 
     private int broadcastLines(RumorClient client, InputStream input) throws InterruptedException {
@@ -161,6 +211,11 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
         LineReader bytes = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
         LineReader lines = raw ? bytes : bytes.asText();
+        Optional<HandledBroadcaster> handled = handledBroadcaster(client);
+        return handled.isPresent() ? handled.get().sendLines(lines) : broadcastInBatches(client, lines);
+    }
+
+    private int broadcastInBatches(RumorClient client, LineReader lines) throws InterruptedException {
         LineBroadcaster broadcaster =
                 new LineBroadcaster(client, topic, wait, lines, client.status().limits()).start();
         long lastConfirmed = 0;
@@ -243,11 +298,11 @@ public final class BroadcastCommand implements Callable<Integer> {
         return ExitCode.FAILED.number();
     }
 
-    private static String firstUnconfirmed(long line) {
+    static String firstUnconfirmed(long line) {
         return "the first line that was not confirmed is line " + line;
     }
 
-    private static String unknownOutcome(long first, long last) {
+    static String unknownOutcome(long first, long last) {
         return first == last
                 ? "line " + first + " was sent, but it is unknown whether it was stored"
                 : "lines " + first + " to " + last + " were sent, but it is unknown whether they were stored";

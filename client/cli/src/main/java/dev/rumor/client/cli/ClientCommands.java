@@ -19,6 +19,7 @@ public final class ClientCommands {
         commands.put("broadcast", () -> new BroadcastCommand(stdio).spec());
         commands.put("read", () -> new ReadCommand(stdio).spec());
         commands.put("tail", () -> new TailCommand(stdio).spec());
+        commands.put("consumers", () -> new ConsumersCommand(stdio).spec());
         commands.put("set", () -> new SetCommand(stdio).spec());
         commands.put("get", () -> new GetCommand(stdio).spec());
         commands.put("delete", () -> new DeleteCommand(stdio).spec());

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class MembersCommand implements Callable<Integer> {
 
@@ -42,10 +43,17 @@ public final class MembersCommand implements Callable<Integer> {
         "With NAME, explains why that member is present or absent: which members last heard it and when, the "
                 + "round-trip times, its recent changes, and the pairs of members that cannot connect. With --json, "
                 + "prints one object.",
+        "",
+        "With --follow, the list is followed by a line for each change: joined, active, absent, back or left. The "
+                + "command asks the node each second, and waits for it after a lost connection. With --json, each "
+                + "line is an object with the keys event (member for the initial list), time, name, state, "
+                + "reachability, ephemeral, joined, addresses and version.",
         ""
     };
 
+    private CommandSpec spec;
     private boolean json;
+    private boolean follows;
     private Optional<String> memberName = Optional.empty();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
@@ -60,13 +68,21 @@ public final class MembersCommand implements Callable<Integer> {
                         positional(0, "NAME", false, "Explain the state of this member."),
                         text -> text,
                         text -> memberName = Optional.ofNullable(text))
+                .flag("--follow", "Print the members, and then each change.", value -> follows = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        return node.addTo(command);
+        spec = node.addTo(command);
+        return spec;
     }
 
     @Override
-    public Integer call() {
-        memberName.ifPresentOrElse(this::printDiagnosis, this::printList);
+    public Integer call() throws InterruptedException {
+        if (follows && memberName.isPresent()) {
+            throw new ParameterException(spec.commandLine(), "NAME and --follow cannot be combined");
+        } else if (follows) {
+            new MemberFollower(json ? members() : printList(), node, json, stdio).run();
+        } else {
+            memberName.ifPresentOrElse(this::printDiagnosis, this::printList);
+        }
         stdio.out().flush();
         return ExitCode.DONE.number();
     }
@@ -83,7 +99,14 @@ public final class MembersCommand implements Callable<Integer> {
         }
     }
 
-    private void printList() {
+    private List<Member> members() {
+        try (RumorClient client = node.connect()) {
+            return client.members();
+        }
+    }
+
+    /// Returns the printed members.
+    private List<Member> printList() {
         List<Member> members;
         Versions versions;
         List<CatalogMember> catalog;
@@ -99,6 +122,7 @@ public final class MembersCommand implements Callable<Integer> {
         } else {
             table(members, versions, catalog, faults).print(stdio.out());
         }
+        return members;
     }
 
     /// The list of members must also work on a node that has no catalogue.

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
@@ -36,6 +35,7 @@ public final class ReadCommand implements Callable<Integer> {
         ""
     };
 
+    private CommandSpec spec;
     private String after;
     private final ReaderOptions reader = new ReaderOptions();
     private final NodeOptions node = new NodeOptions();
@@ -55,22 +55,25 @@ public final class ReadCommand implements Callable<Integer> {
                                         + "available. " + CursorArgument.HELP),
                         CursorArgument::parse,
                         value -> after = value);
-        return node.addTo(reader.addTo(command));
+        spec = node.addTo(reader.addTo(command));
+        return spec;
     }
 
     @Override
     public Integer call() {
+        ReaderOptions.Request request = reader.toRequest(after, spec, stdio);
         try (RumorClient client = node.connect();
-                Stream<ReadEvent> events = read(client);
+                Stream<ReadEvent> events = read(client, request);
                 Progress progress = new Progress(stdio, "read", true)) {
             print(events.iterator(), progress);
         }
         return ExitCode.DONE.number();
     }
 
-    private Stream<ReadEvent> read(RumorClient client) {
-        ReadOptions options = reader.toReadOptions(after);
-        return reader.allowsSuffixes() ? client.readWithSuffixes(options) : client.read(options);
+    private Stream<ReadEvent> read(RumorClient client, ReaderOptions.Request request) {
+        return reader.allowsSuffixes()
+                ? client.readWithSuffixes(request.options(), request.topics())
+                : client.read(request.options(), request.topics());
     }
 
     private void print(Iterator<ReadEvent> events, Progress progress) {

@@ -2,30 +2,33 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.TerminalText;
+import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 
 /// The options that `read` and `tail` share: which records to print, and in which format.
 final class ReaderOptions {
 
-    private String topic;
+    record Request(ReadOptions options, TopicPatterns topics) {}
+
+    private final OptionSpec topics = CommandBuilder.repeatable(
+            "--topic", "TOPIC", "Read only records of this topic. A * at the end matches any rest, as in 'cache.*'.");
+
     private long limit;
     private boolean json;
     private boolean suffixes;
 
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder command) {
-        return command.option(
-                        OptionSpec.builder("--topic")
-                                .paramLabel("TOPIC")
-                                .description("Print only records of this topic."),
-                        text -> text,
-                        value -> topic = value)
+        return command.option(topics)
                 .option(
                         OptionSpec.builder("--limit")
                                 .paramLabel("N")
@@ -36,15 +39,39 @@ final class ReaderOptions {
                 .flag(CursorArgument.SUFFIX_FLAG, CursorArgument.SUFFIX_HELP, value -> suffixes = value);
     }
 
-    private static Long count(String text) {
+    static Long count(String text) {
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < 1) {
             throw new IllegalArgumentException("must be 1 or more, not '" + text + "'");
         }
         return Long.valueOf(text);
     }
 
-    ReadOptions toReadOptions(String cursor) {
-        return new ReadOptions(cursor, Optional.ofNullable(topic), limit);
+    /// One topic that is no pattern is literal, which all releases of the daemon support.
+    Request toRequest(String cursor, CommandSpec spec, Stdio stdio) {
+        List<String> all = CommandBuilder.values(topics);
+        if (all.size() != 1 || all.get(0).matches("[^*]*\\*")) {
+            return new Request(new ReadOptions(cursor, Optional.empty(), limit), patterns(spec));
+        }
+        String only = all.get(0);
+        if (only.contains("*")) {
+            stdio.printError("warning: * is a wildcard only at the end of a topic, so --topic '" + only
+                    + "' matches only this exact text");
+        }
+        return new Request(new ReadOptions(cursor, Optional.of(only), limit), TopicPatterns.ALL);
+    }
+
+    TopicPatterns patterns(CommandSpec spec) {
+        List<String> all = CommandBuilder.values(topics);
+        try {
+            return all.isEmpty() ? TopicPatterns.ALL : new TopicPatterns(all);
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), "--topic: " + invalid.getMessage());
+        }
+    }
+
+    /// 0 for no limit.
+    long limit() {
+        return limit;
     }
 
     /// Prints a record or a gap. Without `--json`, gaps go to standard error, because standard output contains
@@ -52,17 +79,20 @@ final class ReaderOptions {
     ///
     /// @return the size of the payload in bytes
     int print(ReadEvent event, Stdio stdio) {
-        byte[] payload =
-                event instanceof ReadEvent.Received received ? received.record().payload() : new byte[0];
-        if (json) {
-            stdio.out().println(JsonFormat.event(event));
-        } else if (event instanceof ReadEvent.Gap gap) {
+        if (!json && event instanceof ReadEvent.Gap gap) {
             stdio.out().flush();
             stdio.printError("gap: no longer available: " + gap.records());
         } else {
-            stdio.out().println(TerminalText.escape(payload));
+            stdio.out().println(line(event));
         }
-        return payload.length;
+        return event instanceof ReadEvent.Received received ? received.record().payload().length : 0;
+    }
+
+    /// @param event without `--json`, only a record has a line
+    String line(ReadEvent event) {
+        return json
+                ? JsonFormat.event(event).toString()
+                : TerminalText.escape(((ReadEvent.Received) event).record().payload());
     }
 
     /// Plain output has no cursors.

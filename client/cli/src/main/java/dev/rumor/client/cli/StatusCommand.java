@@ -1,10 +1,12 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.MemberFault;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -12,7 +14,9 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.JsonFormat;
+import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.Comparator;
@@ -28,7 +32,8 @@ public final class StatusCommand implements Callable<Integer> {
         "Show the state of a node, or which members have stored a record.",
         "",
         "With the ID of a record, as printed by broadcast, shows how many active members have stored that record, and "
-                + "which ones have not. Exits with code 1 if the node does not know this.",
+                + "which ones have not. Exits with code 1 if the node does not know this. If the record has "
+                + "consumers, it also shows which of them have handled it.",
         "",
         "For each origin, the table shows the numbers of records as in their ids: the log begins after BEGIN, this "
                 + "node has stored everything up to STORED, and all active members have stored everything up to "
@@ -43,7 +48,9 @@ public final class StatusCommand implements Callable<Integer> {
                 + "faults (only if members have any: objects with member, disk, too_small and behind_ms), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
-                + "of active members) and missing (names of the others).",
+                + "of active members) and missing (names of the others). If the record has consumers, "
+                + "handling has the object of 'rumor broadcast --wait handled'. If the node cannot ask them, that "
+                + "object has the reason in unknown.",
         ""
     };
 
@@ -75,7 +82,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try (RumorClient client = node.connect()) {
             if (record != null) {
-                print(client.receipts(record));
+                printRecord(client);
             } else {
                 printStatus(client);
             }
@@ -84,12 +91,35 @@ public final class StatusCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
-    private void print(Receipts receipts) {
+    private void printRecord(RumorClient client) {
+        Receipts receipts = client.receipts(record);
+        Optional<Handling> handling = Optional.empty();
+        Optional<String> unknown = Optional.empty();
+        try {
+            handling = handling(client);
+        } catch (RumorException e) {
+            unknown = Optional.of(e.getMessage());
+        }
         if (json) {
-            stdio.out().println(JsonFormat.receipts(record, receipts));
+            JsonObject object = JsonFormat.receipts(record, receipts);
+            handling.ifPresent(each -> object.put("handling", ConsumerJson.handling(each)));
+            unknown.ifPresent(reason -> object.put(
+                    "handling", new JsonObject().put("handled", false).put("unknown", reason)));
+            stdio.out().println(object);
         } else {
             printText(receipts);
+            handling.ifPresent(each -> HandlingPrinter.print(each, stdio.out()));
+            stdio.out().flush();
+            unknown.ifPresent(reason -> stdio.printError("the results of consumers are unknown: " + reason));
         }
+    }
+
+    /// Empty if the record has no consumers, or if the release of the daemon has none.
+    private Optional<Handling> handling(RumorClient client) {
+        return client.versions().daemon().matches("|0\\.[0-5]\\..*")
+                ? Optional.empty()
+                : Optional.of(client.handling(record))
+                        .filter(each -> !each.consumers().isEmpty());
     }
 
     private void printText(Receipts receipts) {

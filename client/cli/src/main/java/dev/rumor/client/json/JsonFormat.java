@@ -20,6 +20,7 @@ import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.wire.CursorTracker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -134,6 +135,11 @@ public final class JsonFormat {
 
     private static JsonObject withTags(JsonObject member, Map<String, String> tags) {
         return tags.isEmpty() ? member : member.put("tags", ServiceJson.pairs(tags));
+    }
+
+    /// A line of `members --follow`.
+    public static JsonObject memberEvent(String event, Instant time, Member member) {
+        return commonFields(member).put("event", event).put("time", Timestamps.format(time));
     }
 
     /// The fields that the member list and the diagnosis of a member share.

@@ -8,10 +8,12 @@ import static dev.rumor.client.FakeDaemon.gap;
 import static dev.rumor.client.FakeDaemon.id;
 import static dev.rumor.client.FakeDaemon.receipts;
 import static dev.rumor.client.FakeDaemon.record;
+import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.HANDLING;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.MEMBERS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.READ;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.RECEIPTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
+import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -26,6 +28,7 @@ import dev.rumor.proto.client.v2.Member;
 import dev.rumor.proto.client.v2.MembersReply;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.StatusReply;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -292,6 +295,40 @@ class QueryCommandsTest {
                         .out())
                 .isEqualTo("{\"id\":\"n1~00000a/000000000016\",\"stored\":2,\"active\":4,"
                         + "\"missing\":[\"n2\"],\"committed\":false}\n");
+    }
+
+    @Test
+    void statusSaysIfTheResultsOfConsumersAreUnknown() {
+        ClientReply.Builder versions = ClientReply.newBuilder();
+        versions.getVersionsBuilder().setDaemon("0.6.0");
+        daemon.on(VERSIONS, (request, connection) -> connection.reply(request, versions))
+                .on(HANDLING, (request, connection) -> connection.reply(request, FakeDaemon.failure("n2 is old", 0)))
+                .on(
+                        RECEIPTS,
+                        (request, connection) -> connection.reply(
+                                request, ClientReply.newBuilder().setReceipts(receipts(2, 2))));
+        Result result = Cli.run(daemon, "", "status", FakeDaemon.id(1));
+        assertThat(result.out()).endsWith("2 of 2 active members\n");
+        assertThat(result.err()).isEqualTo("rumor: the results of consumers are unknown: n2 is old\n");
+        assertThat(result.code()).isZero();
+        assertThat(Cli.run(daemon, "", "status", "--json", FakeDaemon.id(1)).out())
+                .contains("\"handling\":{\"handled\":false,\"unknown\":\"n2 is old\"}");
+    }
+
+    @Test
+    void tailWaitsWithOneMessageUntilItsNodeIsReady() {
+        ClientReply.Builder notReady = FakeDaemon.failure("the node is new", 0);
+        notReady.getFailureBuilder().setError("not_ready");
+        AtomicInteger requests = new AtomicInteger();
+        daemon.on(
+                READ,
+                (request, connection) -> connection.reply(
+                        request,
+                        requests.incrementAndGet() < 3
+                                ? notReady
+                                : batch(record(1, "", ByteString.copyFromUtf8("a")))));
+        assertThat(Cli.run(daemon, "", "tail", "--limit", "1"))
+                .isEqualTo(new Result(0, "a\n", "rumor: the node is new; trying again\n"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.common;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -12,8 +13,20 @@ public final class WaitOptions {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final String HANDLED = "handled";
+
+    private final boolean allowsHandled;
     private String quorum;
     private Duration within;
+
+    public WaitOptions() {
+        this(false);
+    }
+
+    /// @param allowsHandled whether the command can wait for consumers
+    public WaitOptions(boolean allowsHandled) {
+        this.allowsHandled = allowsHandled;
+    }
 
     public CommandBuilder addTo(CommandBuilder command) {
         return command.option(
@@ -22,7 +35,9 @@ public final class WaitOptions {
                                 .defaultValue("local")
                                 .description("Which members must have stored a record: local (only the node that "
                                         + "receives it), majority, all, or a number of active members, including that "
-                                        + "node. Default: ${DEFAULT-VALUE}."),
+                                        + "node. "
+                                        + (allowsHandled ? "Or handled, to wait for the consumers of the topic. " : "")
+                                        + "Default: ${DEFAULT-VALUE}."),
                         text -> text,
                         value -> quorum = value)
                 .option(
@@ -33,7 +48,18 @@ public final class WaitOptions {
                         value -> within = value);
     }
 
+    /// The time limit of `--wait handled`; empty with another `--wait`.
+    public Optional<Duration> handledWithin() {
+        return quorum.equals(HANDLED) ? Optional.of(within == null ? DEFAULT_TIMEOUT : within) : Optional.empty();
+    }
+
     public Wait toWait(CommandSpec spec) {
+        if (quorum.equals(HANDLED)) {
+            if (allowsHandled) {
+                return Wait.local();
+            }
+            throw new ParameterException(spec.commandLine(), "--wait handled applies only to broadcast");
+        }
         Wait wait;
         try {
             wait = Wait.parse(quorum, within == null ? DEFAULT_TIMEOUT : within);

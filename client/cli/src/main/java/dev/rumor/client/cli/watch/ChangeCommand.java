@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -66,7 +67,7 @@ public record ChangeCommand(
         environment.put("RUMOR_CHANGED", fits && !changed.contains("\0") ? changed : "");
         try (CommandOutput output = new CommandOutput(Path.of(System.getProperty("java.io.tmpdir")), outputFile)) {
             Optional<String> failure;
-            try (GuardedProcess process = GuardedProcess.start(text, environment, output)) {
+            try (GuardedProcess process = GuardedProcess.start(text, environment, new byte[0], output::start)) {
                 failure = await(process, log, setting);
             }
             if (failure.isPresent()) {
@@ -82,21 +83,11 @@ public record ChangeCommand(
     /// Returns the reason of a failure.
     private Optional<String> await(GuardedProcess process, Consumer<String> log, String setting)
             throws InterruptedException {
-        Duration waited = Duration.ZERO;
-        while (true) {
-            Duration warning = waited.isZero() ? firstWarning : waited.multipliedBy(2);
-            Duration until = timeout != null && timeout.compareTo(warning) < 0 ? timeout : warning;
-            if (process.waitFor(until.minus(waited))) {
-                int code = process.exitCode();
-                return code == 0 ? Optional.empty() : Optional.of("the command ended with exit code " + code);
-            }
-            waited = until;
-            String time = Quantity.format(waited);
-            if (waited.equals(timeout)) {
-                return Optional.of("the command did not end within " + time + " (" + setting + ")");
-            }
-            log.accept("the command is still running after " + time + ", and later changes wait for it; "
-                    + (timeout == null ? "--exec-timeout sets a limit" : "its limit is " + Quantity.format(timeout)));
+        if (!process.await(firstWarning, timeout, "changes", log)) {
+            String time = Quantity.format(Objects.requireNonNull(timeout));
+            return Optional.of("the command did not end within " + time + " (" + setting + ")");
         }
+        int code = process.exitCode();
+        return code == 0 ? Optional.empty() : Optional.of("the command ended with exit code " + code);
     }
 }

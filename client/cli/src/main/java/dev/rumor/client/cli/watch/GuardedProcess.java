@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.cli.common.HiddenArguments;
+import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -9,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// A shell command that ends, with its children, when this process ends.
 ///
@@ -22,12 +25,14 @@ final class GuardedProcess implements AutoCloseable {
     /// shell.
     private static final String EVALUATE = "eval \"unset RUMOR_SCRIPT; $RUMOR_SCRIPT\"";
 
-    /// Waits until the guard exists. A new session is also a process group, in which the guard finds children
+    /// Waits until the guard exists. With `$2`, the command reads the rest of standard input.
+    ///
+    /// A new session is also a process group, in which the guard finds children
     /// whose parent has ended. But it has no terminal, which `sudo` and `ssh` need. A command that keeps the
     /// terminal ignores Ctrl-C, so that its children still have their parent when the guard looks for them.
     private static final String START = """
             read -r _ || exit
-            exec </dev/null
+            [ "$2" ] || exec </dev/null
             if ! (: </dev/tty) 2>/dev/null && command -v setsid >/dev/null; then exec setsid sh -c "$1"; fi
             trap '' INT
             exec sh -c "$1"
@@ -62,6 +67,11 @@ final class GuardedProcess implements AutoCloseable {
             kill -s KILL -- $all
             """;
 
+    /// Chooses standard output and error, and starts the shell.
+    interface Launcher {
+        Process start(ProcessBuilder shell) throws IOException, InterruptedException;
+    }
+
     private final Process command;
     private final Process guard;
     private final Thread shutdownHook;
@@ -72,23 +82,43 @@ final class GuardedProcess implements AutoCloseable {
         shutdownHook = new Thread(this::endGuard, "rumor-stop-command");
     }
 
-    static GuardedProcess start(String text, Map<String, String> environment, CommandOutput output)
+    /// @param input for standard input; the command need not read it
+    static GuardedProcess start(String text, Map<String, String> environment, byte[] input, Launcher launcher)
             throws IOException, InterruptedException {
-        ProcessBuilder builder = shell(START, text);
+        ProcessBuilder builder = shell(START, text, input.length == 0 ? "" : "input");
         builder.environment().putAll(environment);
-        Process command = output.start(builder);
-        try (OutputStream permission = command.getOutputStream()) {
-            String pid = String.valueOf(command.pid());
-            Process guard = shell(START_GUARD, GUARD, "rumor-guard", pid)
-                    .redirectError(Redirect.DISCARD)
-                    .start();
-            if (guard.getInputStream().read() < 0) {
-                throw new IOException("cannot start the shell that supervises the command");
-            }
-            GuardedProcess process = new GuardedProcess(command, guard);
-            changeHooks(() -> Runtime.getRuntime().addShutdownHook(process.shutdownHook));
-            permission.write('\n');
-            return process;
+        Process command = launcher.start(builder);
+        GuardedProcess process;
+        try {
+            process = new GuardedProcess(command, startGuard(command));
+        } catch (IOException e) {
+            command.getOutputStream().close();
+            throw e;
+        }
+        changeHooks(() -> Runtime.getRuntime().addShutdownHook(process.shutdownHook));
+        Thread writer = new Thread(() -> process.permit(input), "rumor-command-input");
+        writer.setDaemon(true);
+        writer.start();
+        return process;
+    }
+
+    private static Process startGuard(Process command) throws IOException {
+        Process guard = shell(START_GUARD, GUARD, "rumor-guard", String.valueOf(command.pid()))
+                .redirectError(Redirect.DISCARD)
+                .start();
+        if (guard.getInputStream().read() < 0) {
+            throw new IOException("cannot start the shell that supervises the command");
+        }
+        return guard;
+    }
+
+    /// Lets the command begin. Blocks while it does not read its input.
+    private void permit(byte[] input) {
+        try (OutputStream stream = command.getOutputStream()) {
+            stream.write('\n');
+            stream.write(input);
+        } catch (IOException notRead) {
+            // Only the exit code decides whether the command has succeeded.
         }
     }
 
@@ -100,9 +130,27 @@ final class GuardedProcess implements AutoCloseable {
         return builder;
     }
 
-    /// Returns whether the command has finished within this time.
-    boolean waitFor(Duration time) throws InterruptedException {
-        return command.waitFor(time.toNanos(), TimeUnit.NANOSECONDS);
+    /// Returns whether the command has finished before the timeout.
+    ///
+    /// @param firstWarning the running time at the first warning; each further warning follows at twice the time
+    /// @param timeout null if the command may run forever
+    /// @param waiting the things that wait for the command, for warnings
+    boolean await(Duration firstWarning, @Nullable Duration timeout, String waiting, Consumer<String> log)
+            throws InterruptedException {
+        Duration waited = Duration.ZERO;
+        while (true) {
+            Duration warning = waited.isZero() ? firstWarning : waited.multipliedBy(2);
+            Duration until = timeout != null && timeout.compareTo(warning) < 0 ? timeout : warning;
+            if (command.waitFor(until.minus(waited).toNanos(), TimeUnit.NANOSECONDS)) {
+                return true;
+            } else if (until.equals(timeout)) {
+                return false;
+            }
+            waited = until;
+            log.accept("the command is still running after " + Quantity.format(waited) + ", and later " + waiting
+                    + " wait for it; "
+                    + (timeout == null ? "--exec-timeout sets a limit" : "its limit is " + Quantity.format(timeout)));
+        }
     }
 
     int exitCode() {
@@ -124,15 +172,16 @@ final class GuardedProcess implements AutoCloseable {
         changeHooks(() -> Runtime.getRuntime().removeShutdownHook(shutdownHook));
     }
 
-    private void endGuard() {
+    /// Stops a running command and its children, and waits for their end. Any thread can call this.
+    void endGuard() {
         try {
             guard.getOutputStream().close();
         } catch (IOException ended) {
             // The pipe is closed already.
         }
         guard.onExit().join();
-        // Somebody may have killed the guard.
-        command.destroyForcibly();
+        // Somebody may have killed the guard. The method of the process would wait for a blocked write of the input.
+        command.toHandle().destroyForcibly();
     }
 
     /// Does not return during a shutdown. The caller would report the stopped command as a failed change, and

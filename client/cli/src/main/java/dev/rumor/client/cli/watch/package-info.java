@@ -1,5 +1,5 @@
 /// `rumor watch`, which prints changes or applies them on a host: it writes files and runs a command. Jobs use the
-/// same files, commands and gates.
+/// same files, commands and gates. The handlers of `rumor tail --exec` use the same processes.
 ///
 /// `docs/reference/watch.md` has the rules that users see. These complete them:
 ///

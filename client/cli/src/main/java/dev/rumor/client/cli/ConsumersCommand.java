@@ -1,0 +1,137 @@
+package dev.rumor.client.cli;
+
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
+
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.json.ConsumerJson;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.Timestamps;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+public final class ConsumersCommand implements Callable<Integer> {
+
+    private static final String[] DESCRIPTION = {
+        "List the consumers of broadcasts, or remove one.",
+        "",
+        "'rumor tail --consumer NAME' creates a consumer. STATE is running, stuck (records have waited for a minute "
+                + "without progress), failing, stopped, or unknown (its host has not answered). LAG is the number of "
+                + "records and gaps that it has not acknowledged.",
+        "",
+        "'rumor consumers remove NAME' removes a consumer, and ends its program. It exits with code 1 if no host had "
+                + "that consumer.",
+        "",
+        "With --json, prints an object with the key consumers: an array of objects with host, name, client, topics, "
+                + "state, description, needs_attention and, if known, lag, expiry_ms and last_failure. After remove, "
+                + "the key is removed_on.",
+        ""
+    };
+
+    private CommandSpec spec;
+    private boolean removes;
+    private String name;
+    private String host;
+    private boolean json;
+    private final NodeOptions node = new NodeOptions();
+    private final Stdio stdio;
+
+    public ConsumersCommand(Stdio stdio) {
+        this.stdio = stdio;
+    }
+
+    /// `remove` is no subcommand, because a subcommand would ignore `--node` and `--host` before its name.
+    CommandSpec spec() {
+        CommandBuilder command = new CommandBuilder("consumers", this, DESCRIPTION)
+                .parameter(
+                        positional(0, "ACTION", false, "The word remove, to remove the consumer NAME."),
+                        ConsumersCommand::parseAction,
+                        value -> removes = value != null)
+                .parameter(
+                        positional(1, "NAME", false, "The consumer to remove."),
+                        ConsumerOptions::checkName,
+                        value -> name = value)
+                .option(
+                        named(
+                                "--host",
+                                "NAME",
+                                "A member, or '*' for all. Default: all for the list, and the member of --node for "
+                                        + "remove."),
+                        text -> text,
+                        value -> host = value)
+                .flag("--json", "Print JSON.", value -> json = value);
+        spec = node.addTo(command);
+        return spec;
+    }
+
+    private static String parseAction(String word) {
+        if (!word.equals("remove")) {
+            throw new IllegalArgumentException("must be remove, not '" + word + "'; without it, the command lists all");
+        }
+        return word;
+    }
+
+    @Override
+    public Integer call() {
+        if (removes && name == null) {
+            throw new ParameterException(spec.commandLine(), "remove needs NAME");
+        } else if (removes && host == null && node.namesSeveral()) {
+            throw new ParameterException(spec.commandLine(), "with a list of nodes, remove needs --host");
+        }
+        try (RumorClient client = node.connect()) {
+            if (removes) {
+                remove(client);
+            } else {
+                print(client.consumers(host == null ? "*" : host));
+            }
+        }
+        stdio.out().flush();
+        return ExitCode.DONE.number();
+    }
+
+    private void remove(RumorClient client) {
+        List<String> hosts = client.removeConsumer(name, host == null ? "" : host);
+        if (hosts.isEmpty()) {
+            String place = host == null || host.isEmpty()
+                    ? "this node; --host selects another member"
+                    : host.equals("*") ? "any host" : host;
+            throw RumorException.failed("there is no consumer " + name + " on " + place);
+        }
+        stdio.out().println(json ? ConsumerJson.removed(hosts) : "removed " + name + " on " + String.join(", ", hosts));
+    }
+
+    private void print(List<ConsumerStatus> consumers) {
+        if (json) {
+            stdio.out().println(ConsumerJson.consumers(consumers));
+            return;
+        }
+        Table table = new Table().row("HOST", "NAME", "TOPICS", "STATE", "LAG", "LAST FAILURE");
+        for (ConsumerStatus each : consumers) {
+            table.row(
+                    each.host(),
+                    each.name(),
+                    String.join(
+                            ",",
+                            each.topics().stream()
+                                    .map(topic -> topic.isEmpty() ? "''" : topic)
+                                    .toList()),
+                    // The description of a failing consumer would repeat the last column.
+                    each.state() == ConsumerStatus.State.FAILING ? each.state().label() : each.description(),
+                    each.lag().isPresent() ? Quantity.number(each.lag().getAsLong()) : "unknown",
+                    each.lastFailure()
+                            .map(failure -> Timestamps.format(failure.time()) + " " + failure.reason())
+                            .orElse(""));
+        }
+        table.print(stdio.out());
+    }
+}

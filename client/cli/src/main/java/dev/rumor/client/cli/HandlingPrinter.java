@@ -1,0 +1,36 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.Handling;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.text.Quantity;
+import org.jspecify.annotations.NullMarked;
+
+/// Prints what the consumers have done with a record.
+@NullMarked
+final class HandlingPrinter {
+
+    private HandlingPrinter() {}
+
+    static void print(Handling handling, Output out) {
+        out.println("handled on " + Quantity.number(handling.handledHosts()) + " of "
+                + Quantity.number(handling.hosts()) + " hosts");
+        Table unhandled = new Table();
+        handling.unhandled().forEach(each -> unhandled.row("", each.host(), each.name(), each.description()));
+        unhandled.print(out);
+        if (handling.consumers().stream().anyMatch(each -> each.reply().isPresent())) {
+            out.println("replies:");
+            Table replies = new Table();
+            handling.consumers().forEach(each -> each.reply().ifPresent(text -> addReply(replies, each, text)));
+            replies.print(out);
+        }
+    }
+
+    /// Each line names its consumer, so that `grep` keeps the host, and no reply can pose as that of another host.
+    private static void addReply(Table table, ConsumerResult result, String reply) {
+        for (String line : reply.split("\r?\n", -1)) {
+            table.row("", result.host(), result.name(), line);
+        }
+    }
+}

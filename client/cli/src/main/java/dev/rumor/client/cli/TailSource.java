@@ -1,0 +1,116 @@
+package dev.rumor.client.cli;
+
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Subscription;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.CursorArgument;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.Quantity;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/// The options of `tail` that say where it starts, and whether the daemon remembers its position.
+final class TailSource {
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+    private final ReaderOptions reader;
+    private final NodeOptions node;
+    private String from;
+    private String name;
+    private Duration expiry;
+
+    TailSource(ReaderOptions reader, NodeOptions node) {
+        this.reader = reader;
+        this.node = node;
+    }
+
+    CommandBuilder addTo(CommandBuilder command) {
+        return command.option(
+                        OptionSpec.builder("--from", "--after")
+                                .paramLabel("CURSOR")
+                                .defaultValue("now")
+                                .description(
+                                        "Where to start: now, start (the oldest record that is available), or after a "
+                                                + "cursor. Default: ${DEFAULT-VALUE}. " + CursorArgument.HELP),
+                        CursorArgument::parse,
+                        value -> from = value)
+                .option(
+                        named(
+                                "--consumer",
+                                "NAME",
+                                "Let the daemon remember the position under this name. --from applies only to a new "
+                                        + "consumer."),
+                        ConsumerOptions::checkName,
+                        value -> name = value)
+                .option(
+                        named(
+                                "--expire",
+                                "DURATION",
+                                "Remove the consumer when it has been stopped for this time. Default: never."),
+                        Quantity::parseTtl,
+                        value -> expiry = value);
+    }
+
+    boolean isNamed() {
+        return name != null;
+    }
+
+    /// Checks the options, and connects. A new node is not ready until it has met its cluster, so this method waits.
+    ///
+    /// @param consumerLog gets the messages about the connection of a named consumer
+    RecordConsumer open(CommandSpec spec, Stdio stdio, Consumer<String> consumerLog) throws InterruptedException {
+        Supplier<RecordConsumer> connect = isNamed() ? consumer(spec, consumerLog) : subscription(spec, stdio);
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return connect.get();
+            } catch (RumorException e) {
+                if (e.code() != ErrorCode.NOT_READY) {
+                    throw e;
+                } else if (isFirst) {
+                    stdio.printError(e.getMessage() + "; trying again");
+                }
+                Thread.sleep(RETRY_PAUSE.toMillis());
+            }
+        }
+    }
+
+    private Supplier<RecordConsumer> subscription(CommandSpec spec, Stdio stdio) {
+        if (expiry != null) {
+            throw new ParameterException(spec.commandLine(), "--expire needs --consumer");
+        }
+        ReaderOptions.Request request = reader.toRequest(from, spec, stdio);
+        return () -> new UnnamedConsumer(node.whenListening(() -> Subscription.open(
+                request.options(), request.topics(), node.addresses(), node.options(), stdio::printError)));
+    }
+
+    private Supplier<RecordConsumer> consumer(CommandSpec spec, Consumer<String> log) {
+        if (node.namesSeveral()) {
+            throw new ParameterException(
+                    spec.commandLine(), "a consumer belongs to one daemon, so --node or RUMOR_NODE must name only one");
+        }
+        ConsumerOptions options;
+        try {
+            options = new ConsumerOptions(name, reader.patterns(spec), from, Optional.ofNullable(expiry));
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), "--expire: " + invalid.getMessage());
+        }
+        return () -> {
+            try (RumorClient client = node.connect()) {
+                return client.consume(options, log);
+            }
+        };
+    }
+}

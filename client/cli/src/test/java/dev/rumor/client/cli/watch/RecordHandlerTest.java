@@ -1,0 +1,227 @@
+package dev.rumor.client.cli.watch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.Outcome;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs real commands for a consumer whose events and faults the test chooses.
+class RecordHandlerTest {
+
+    private static final Instant TIME = Instant.parse("2027-01-03T10:00:00.123Z");
+    private static final RecordId ID = new RecordId("web-1~00000a", 1);
+
+    @TempDir
+    private Path home;
+
+    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final ScriptedConsumer consumer = new ScriptedConsumer();
+    private Instant now = TIME;
+    private String gapCommand;
+    private Duration timeout;
+    private long attempts;
+    private Duration maxAge;
+    private List<String> origins = List.of();
+    private boolean replies;
+
+    @Test
+    void theCommandGetsTheExactPayloadAndTheVariables() throws Exception {
+        byte[] payload = new byte[8 << 20];
+        new Random(1).nextBytes(payload);
+        run(
+                "cat >payload; printf '%s\\n'"
+                        + " \"$RUMOR_ID $RUMOR_TOPIC $RUMOR_ORIGIN $RUMOR_TIME $RUMOR_ATTEMPT\" >variables",
+                record(ID, "a\0$(b)", payload));
+        assertThat(Arrays.mismatch(Files.readAllBytes(home.resolve("payload")), payload))
+                .isEqualTo(-1);
+        assertThat(home.resolve("variables")).hasContent(ID + " a\\u0000$(b) web-1 2027-01-03T10:00:00.123Z 1");
+        assertThat(consumer.outcomes).containsExactly(Outcome.HANDLED);
+        assertThat(consumer.flushes).isEqualTo(1);
+    }
+
+    @Test
+    void aCommandNeedNotReadItsInput() throws Exception {
+        run("true", record(ID, "", new byte[8 << 20]));
+        assertThat(consumer.outcomes).containsExactly(Outcome.HANDLED);
+    }
+
+    @Test
+    void aCommandThatExceedsItsTimeoutHasFailed() throws Exception {
+        timeout = Duration.ofMillis(50);
+        attempts = 1;
+        run("sleep 600", record(ID, "", new byte[1 << 20]));
+        assertThat(consumer.outcomes).containsExactly(Outcome.failed("no end within 50 ms"));
+    }
+
+    @Test
+    void aFailedCommandIsRepeatedUntilItsLastAttempt() throws Exception {
+        attempts = 3;
+        run("exit $(cat)", record(ID, "7"), record(new RecordId(ID.origin(), 2), "0"));
+        Outcome retrying = Outcome.retrying("exit code 7");
+        assertThat(consumer.outcomes)
+                .containsExactly(retrying, retrying, Outcome.failed("exit code 7"), Outcome.HANDLED);
+        assertThat(log)
+                .containsExactly(
+                        "record " + ID + ": exit code 7; next attempt in 1 ms",
+                        "record " + ID + ": exit code 7; next attempt in 2 ms",
+                        "record " + ID + ": exit code 7; failed after 3 attempts");
+    }
+
+    @Test
+    void aFaultyDiskOfTheDaemonDoesNotStopTheAttempts() throws Exception {
+        consumer.saves = false;
+        run("[ $RUMOR_ATTEMPT = 3 ]", record(ID, ""));
+        assertThat(consumer.outcomes).hasSize(3).endsWith(Outcome.HANDLED);
+    }
+
+    @Test
+    void aGapRunsOnlyItsOwnCommand() throws Exception {
+        ReadEvent gap = new ReadEvent.Gap(new RecordRange(ID, 5), "");
+        run(": >record", gap);
+        assertThat(log).containsExactly("gap: no longer available: " + ID + "..000000000005");
+
+        gapCommand = inHome("echo \"$RUMOR_GAP [$RUMOR_ID]\" >gap; [ $RUMOR_ATTEMPT = 2 ]");
+        run(": >record", gap);
+        assertThat(home.resolve("record")).doesNotExist();
+        assertThat(home.resolve("gap")).hasContent(ID + "..000000000005 []");
+        assertThat(consumer.outcomes)
+                .containsExactly(Outcome.HANDLED, Outcome.retrying("exit code 1"), Outcome.HANDLED);
+    }
+
+    @Test
+    void theAgeIsCheckedBeforeEachAttempt() throws Exception {
+        maxAge = Duration.ofMinutes(1);
+        consumer.onAcknowledge = () -> now = TIME.plusSeconds(61);
+        run("false", record(ID, ""));
+        assertThat(consumer.outcomes)
+                .containsExactly(Outcome.retrying("exit code 1"), Outcome.skipped("older than 1 min"));
+    }
+
+    @Test
+    void recordsOfOtherOriginsAreSkipped() throws Exception {
+        origins = List.of("ops", "web-*");
+        run("echo $RUMOR_ORIGIN >>runs", record(new RecordId("ops2~00000a", 1), ""), record(ID, ""));
+        assertThat(home.resolve("runs")).hasContent("web-1");
+        assertThat(consumer.outcomes)
+                .containsExactly(Outcome.skipped("the origin ops2 is not accepted"), Outcome.HANDLED);
+    }
+
+    @Test
+    void aReplyIsCutOnlyAboveItsLimitAndBetweenCharacters() throws Exception {
+        replies = true;
+        String longest = "x".repeat(Outcome.MAX_REPLY_BYTES);
+        run("cat", record(ID, "a\n\n"), record(ID, longest + "\r\n"), record(ID, "€".repeat(100_000)));
+        assertThat(consumer.outcomes)
+                .extracting(Outcome::text)
+                .containsExactly("a\n", longest, "€".repeat(339) + " [cut]");
+        assertThat(log).containsExactly("record " + ID + ": warning: the reply was cut to its limit of 1,024 bytes");
+    }
+
+    private static ReadEvent record(RecordId id, String text) {
+        return record(id, "", text.getBytes(UTF_8));
+    }
+
+    private static ReadEvent record(RecordId id, String topic, byte[] payload) {
+        return new ReadEvent.Received(new ReceivedRecord(id, topic, payload, TIME), "");
+    }
+
+    private String inHome(String command) {
+        return "cd '" + home + "'; " + command;
+    }
+
+    private void run(String command, ReadEvent... events) throws InterruptedException {
+        consumer.events.addAll(List.of(events));
+        Handler options = new Handler(
+                inHome(command),
+                Optional.ofNullable(gapCommand),
+                Map.of(),
+                Optional.ofNullable(timeout),
+                attempts,
+                Optional.ofNullable(maxAge),
+                origins,
+                replies);
+        InstantSource clock = () -> now;
+        new RecordHandler(options, clock.withZone(ZoneOffset.UTC), Duration.ofMillis(1), log::add).run(consumer, 0);
+    }
+
+    /// Like a real consumer, it waits in `hasNext` while it has no further event. It ends when the last one is done.
+    private static final class ScriptedConsumer implements RecordConsumer {
+        final Deque<ReadEvent> events = new ArrayDeque<>();
+        final List<Outcome> outcomes = new ArrayList<>();
+        Runnable onAcknowledge = () -> {};
+        boolean saves = true;
+        int flushes;
+        private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+
+        @Override
+        public boolean hasNext() {
+            done.join();
+            return isReady();
+        }
+
+        @Override
+        public ReadEvent next() {
+            done = new CompletableFuture<>();
+            return events.remove();
+        }
+
+        @Override
+        public ReadEvent nextWithSuffix() {
+            return next();
+        }
+
+        @Override
+        public boolean isReady() {
+            return !events.isEmpty();
+        }
+
+        @Override
+        public void acknowledge(ReadEvent event, Outcome outcome) {
+            outcomes.add(outcome);
+            onAcknowledge.run();
+            if (outcome.kind() != Outcome.Kind.RETRYING) {
+                done.complete(null);
+            }
+        }
+
+        @Override
+        public boolean flush() {
+            flushes++;
+            return saves;
+        }
+
+        @Override
+        public void onContactChange(Consumer<Optional<Duration>> listener) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close() {
+            done.complete(null);
+        }
+    }
+}
