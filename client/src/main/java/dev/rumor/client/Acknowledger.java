@@ -74,7 +74,8 @@ public final class Acknowledger {
     private synchronized boolean add(RecordRange records, Outcome outcome) {
         RecordRange first = unacknowledged.peek();
         if (!records.equals(first)) {
-            if (first != null && unacknowledged.contains(records)) {
+            // An earlier connection can have delivered an equal id, but not the same object.
+            if (first != null && unacknowledged.stream().anyMatch(each -> each.first() == records.first())) {
                 throw new IllegalStateException("acknowledge " + first.first() + " before " + records.first());
             }
             return false;

@@ -39,7 +39,7 @@ public interface EmbeddedSession extends Session {
     /// Runs code of the application on virtual threads.
     Executor callbacks();
 
-    /// Whether the node is stopping or has stopped.
+    /// Whether the node serves no more requests, because it has stopped or is a duplicate.
     boolean isStopped();
 
     /// Stops the node.

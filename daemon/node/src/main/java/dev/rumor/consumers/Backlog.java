@@ -6,6 +6,7 @@ import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /// Counts the records that wait for a consumer which is stopped or behind. It also moves the position past other
 /// records, so that the log keeps nothing for a stopped consumer without work.
@@ -16,10 +17,16 @@ final class Backlog {
     private final long acknowledgedBefore;
     private final long gapsBefore;
     private final Map<Origin, Long> lastFound = new HashMap<>();
+    private final BooleanSupplier isStopped;
+
+    /// How far the reader has come in the logs in which it is ahead of the position.
+    private final Map<Origin, Long> reached = new HashMap<>();
+
     private long found;
 
     /// @param reader starts at the position of the consumer
-    Backlog(LogReader reader, ConsumerProgress progress) {
+    Backlog(LogReader reader, ConsumerProgress progress, BooleanSupplier isStopped) {
+        this.isStopped = isStopped;
         this.reader = reader;
         this.progress = progress;
         this.acknowledgedBefore = progress.acknowledgedCount();
@@ -40,11 +47,19 @@ final class Backlog {
             lastFound.put(origin, last);
             found += isGap ? 1 : last - first + 1;
         });
-        reader.takeProgress().forEach((origin, number) -> {
-            if (lastFound.getOrDefault(origin, 0L) <= progress.position(origin)) {
-                progress.pass(origin, number);
-            }
-        });
+        reached.putAll(reader.takeProgress());
+        // The position must not overtake the reader of a connection, which could then deliver a gap behind it.
+        if (isStopped.getAsBoolean()) {
+            reached.entrySet().removeIf(each -> pass(each.getKey(), each.getValue()));
+        }
+    }
+
+    private boolean pass(Origin origin, long number) {
+        boolean hasNoWork = lastFound.getOrDefault(origin, 0L) <= progress.position(origin);
+        if (hasNoWork) {
+            progress.pass(origin, number);
+        }
+        return hasNoWork;
     }
 
     long count() {

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -31,25 +33,37 @@ import java.util.stream.Stream;
 /// ask.
 public final class ClusterConsumers {
 
-    static final int MAX_QUESTIONS = 1_024;
+    private static final int MAX_REQUESTS = 1_024;
 
     record Parts(NodeLoop node, MemberQueries queries, ConsumerRegistry registry) {}
 
     private final Parts parts;
     private final ConsumerAnswers own;
     private final Set<HandlingWait> waits = new HashSet<>();
-    private int listings;
+
+    /// Clients that only read must not take the room of broadcasts.
+    private final Semaphore broadcasts = new Semaphore(MAX_REQUESTS);
+
+    private final Semaphore questions = new Semaphore(MAX_REQUESTS);
 
     ClusterConsumers(Parts parts, ConsumerAnswers own) {
         this.parts = parts;
         this.own = own;
     }
 
-    private MemberList membersToAsk() {
-        if (waits.size() + listings >= MAX_QUESTIONS) {
+    /// Counts a request until it ends. Call this first, on any thread.
+    public void admit(CompletableFuture<?> request, boolean isBroadcast) {
+        Semaphore room = isBroadcast ? broadcasts : questions;
+        if (!room.tryAcquire()) {
             throw new NodeException(
-                    ErrorCode.OVERLOADED, "too many requests are waiting for consumers: the limit is " + MAX_QUESTIONS);
+                    ErrorCode.OVERLOADED,
+                    "too many " + (isBroadcast ? "broadcasts" : "requests")
+                            + " are waiting for consumers: the limit is " + MAX_REQUESTS);
         }
+        request.whenComplete((_, _) -> room.release());
+    }
+
+    private MemberList membersToAsk() {
         return MemberList.of(parts.queries()).requireRelease06();
     }
 
@@ -74,13 +88,13 @@ public final class ClusterConsumers {
     }
 
     /// Reports the present results of the consumers that existed at the broadcast, and still do. If a host is
-    /// silent, the time of the record decides: its clock is not behind that of any entry that its origin had.
+    /// silent, the times of its consumer and of the record decide which of them came first.
     ///
     /// @return as [#await]
     public Runnable examine(Subject record, long recordMillis, Consumer<Handling> done) {
         BiPredicate<KnownConsumer, Optional<ConsumerCodec.Result>> isShown = (consumer, answer) -> answer.map(
                         result -> !result.beganLater() && result.state() != ConsumerResult.State.REMOVED)
-                .orElse(consumer.entry().beganMillis() <= recordMillis);
+                .orElse(consumer.beganMillis() <= recordMillis);
         return start(
                 record,
                 beforeBroadcast(record.topic()),
@@ -205,11 +219,7 @@ public final class ClusterConsumers {
             own.perform(listing)
                     .whenComplete((all, failure) -> done.accept(failure == null ? Map.of(self(), all) : Map.of()));
         } else {
-            listings++;
-            parts.queries().ask(new ListingQuestion(listing, hosts, answers -> {
-                listings--;
-                done.accept(answers);
-            }));
+            parts.queries().ask(new ListingQuestion(listing, hosts, done));
         }
     }
 }

@@ -91,7 +91,7 @@ final class ConsumerAnswers {
         }
     }
 
-    /// A position shows only that a consumer has handled this node's record with that id.
+    /// Two copies of a data directory can give one id to different records, so this node compares its record first.
     private void send(Subject subject, Consumer<byte[]> reply) {
         List<Result> results = results(subject).toList();
         if (results.stream().noneMatch(each -> each.state() == State.HANDLED)) {

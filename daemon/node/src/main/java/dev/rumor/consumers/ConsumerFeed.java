@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Passes the records of a consumer to one connection. Any thread can call the methods of the interface.
 final class ConsumerFeed implements ConsumerStream {
 
-    /// One batch can exceed this number.
+    /// The feed pauses at this number, so the last batch before the pause can exceed it.
     static final int MAX_UNACKNOWLEDGED = 16_384;
 
     private final NodeLoop node;

@@ -71,7 +71,10 @@ final class ConsumerRegistry implements OwnedEntries.Observer {
         Optional.ofNullable(value.value())
                 .flatMap(ConsumerEntry::decode)
                 .ifPresentOrElse(
-                        entry -> consumers.put(name, new KnownConsumer(value.writer(), name, entry)),
+                        entry -> consumers.put(
+                                name,
+                                new KnownConsumer(
+                                        value.writer(), value.written().toEpochMilli(), name, entry)),
                         () -> consumers.remove(name));
         if (consumers.isEmpty()) {
             hosts.remove(host);

@@ -2,8 +2,8 @@ package dev.rumor.consumers;
 
 import dev.rumor.host.NodeLoop;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.SavedConsumer;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ final class ConsumerSaver {
     private final NodeLoop node;
     private final ConsumerFiles files;
     private final Supplier<SavedConsumer> state;
-    private Map<Origin, Long> savedPosition;
+    private SavedConsumer saved;
 
     /// The result of the write that follows the running one; null if none is needed.
     private @Nullable CompletableFuture<String> next;
@@ -24,16 +24,20 @@ final class ConsumerSaver {
     private boolean isScheduled;
     private boolean isClosed;
 
-    ConsumerSaver(NodeLoop node, ConsumerFiles files, Supplier<SavedConsumer> state, Map<Origin, Long> savedPosition) {
+    ConsumerSaver(NodeLoop node, ConsumerFiles files, Supplier<SavedConsumer> state, SavedConsumer saved) {
         this.node = node;
         this.files = files;
         this.state = state;
-        this.savedPosition = savedPosition;
+        this.saved = saved;
     }
 
     /// After a crash, the consumer continues here.
     long savedPosition(Origin origin) {
-        return savedPosition.getOrDefault(origin, 0L);
+        return saved.progress().position().getOrDefault(origin, 0L);
+    }
+
+    ConsumerEntry savedEntry() {
+        return saved.entry();
     }
 
     /// Collects the changes of a quarter of a second in one write.
@@ -76,7 +80,7 @@ final class ConsumerSaver {
             files.save(written)
                     .thenAccept(problem -> node.tryPost(() -> {
                         if (problem.isEmpty()) {
-                            savedPosition = written.progress().position();
+                            saved = written;
                         } else {
                             saveAfter(5_000);
                         }

@@ -57,7 +57,7 @@ public final class ConsumersFeature implements NodeFeature {
                         name,
                         Map.of(ConsumerRegistry.PREFIX + consumer, entry.map(ConsumerEntry::encode)),
                         entry.isPresent())
-                .whenCompleteAsync((_, _) -> {}, host::tryPost);
+                .whenCompleteAsync((_, _) -> scheduleTick(), host::tryPost);
         this.local = new LocalConsumers(context, registry, entries, log);
         this.answers = new ConsumerAnswers(name, local, context);
         this.cluster = new ClusterConsumers(new ClusterConsumers.Parts(host, queries, registry), answers);

@@ -38,8 +38,11 @@ final class LocalConsumer {
     static final Duration REPLY_TIME = Duration.ofMinutes(10);
     static final int MAX_REPLIES = 256;
 
-    /// The position also passes the records of others. Losing these changes repeats nothing, so they can wait.
+    /// The position also passes other topics and writes of keys. Losing these steps repeats nothing, so they can wait.
     private static final int TICKS_PER_SAVE = 5;
+
+    /// After the start of the node, a program gets up to this time to connect before its consumer expires.
+    private static final long START_GRACE_MILLIS = 60_000;
 
     /// @param clock milliseconds since 1970
     record Context(NodeLoop node, Subscriptions subscriptions, ConsumerFiles files, LongSupplier clock) {}
@@ -51,6 +54,7 @@ final class LocalConsumer {
     private final ConsumerProgress progress;
     private final ConsumerSaver saver;
     private final long ignoresBeforeMillis;
+    private final long loadedMillis;
     private final Deque<Reply> replies = new ArrayDeque<>();
     private ConsumerEntry entry;
     private Optional<ConsumerStatus.LastFailure> lastFailure;
@@ -63,7 +67,7 @@ final class LocalConsumer {
     /// 0 while it is connected.
     private long stoppedMillis;
 
-    /// When it last has connected, has acknowledged a record, or had none to acknowledge.
+    /// The last time at which it connected, acknowledged a record, or had no record to acknowledge.
     private long progressMillis;
 
     private boolean isFailing;
@@ -75,12 +79,9 @@ final class LocalConsumer {
         this.name = saved.name();
         this.entry = saved.entry();
         this.progress = new ConsumerProgress(saved.progress());
-        this.saver = new ConsumerSaver(
-                context.node(),
-                context.files(),
-                this::snapshot,
-                saved.progress().position());
+        this.saver = new ConsumerSaver(context.node(), context.files(), this::snapshot, saved);
         this.lastFailure = saved.lastFailure();
+        this.loadedMillis = now();
         this.ignoresBeforeMillis = saved.ignoresBeforeMillis();
         // The time in which the daemon was down must not expire a consumer that was connected until then.
         this.stoppedMillis = saved.stoppedMillis() == 0 ? now() : saved.stoppedMillis();
@@ -162,7 +163,7 @@ final class LocalConsumer {
     void countBacklog() {
         if (backlog == null || backlog.isOutdated()) {
             closeBacklog();
-            backlog = new Backlog(openReader(), progress);
+            backlog = new Backlog(openReader(), progress, () -> feed == null);
             backlog.read(context.node());
         }
     }
@@ -191,7 +192,8 @@ final class LocalConsumer {
     boolean hasExpired() {
         return feed == null
                 && entry.expiry()
-                        .filter(time -> now() - stoppedMillis >= time.toMillis())
+                        .filter(time -> now() - stoppedMillis >= time.toMillis()
+                                && now() - loadedMillis >= Math.min(time.toMillis(), START_GRACE_MILLIS))
                         .isPresent();
     }
 

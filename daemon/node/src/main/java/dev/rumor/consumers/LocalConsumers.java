@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// The consumers of this node. Their files decide which ones exist, and their entries follow the files. A new consumer
-/// therefore gets its file first, and a removed one loses it last.
+/// gets its file first, and a removed one loses it last, because an entry without a file means a lost position.
 public final class LocalConsumers implements LogHolder {
 
     /// A consumer that has lost its position also repeats the records of this time before its creation, because the
@@ -58,6 +58,7 @@ public final class LocalConsumers implements LogHolder {
     /// The last change of each name that has an unfinished one.
     private final Map<String, CompletableFuture<?>> changes = new HashMap<>();
 
+    private final ChangeRate rate = new ChangeRate();
     private Runnable resultsChanged = () -> {};
     private @Nullable NodeException closeReason;
 
@@ -102,22 +103,41 @@ public final class LocalConsumers implements LogHolder {
         return change(options.name(), () -> {
             LocalConsumer existing = consumers.get(options.name());
             if (existing == null) {
-                return create(options, client).thenApply(created -> connect(created, created.entry(), client));
+                return create(options, client).thenCompose(created -> connect(created, created.entry(), client));
             }
             checkOwner(existing, client);
             ConsumerEntry entry = existing.entry().with(options);
             if (entry.equals(existing.entry())) {
-                return CompletableFuture.completedFuture(connect(existing, entry, client));
+                return connect(existing, entry, client);
             }
-            return entries.write(options.name(), Optional.of(entry)).thenApply(_ -> connect(existing, entry, client));
+            rate.count(client.name(), context.clock().getAsLong());
+            return entries.write(options.name(), Optional.of(entry)).thenCompose(_ -> connect(existing, entry, client));
         });
     }
 
-    private ConsumerStream connect(LocalConsumer consumer, ConsumerEntry entry, ConsumerClient client) {
+    /// A changed entry must be in the file first, because a restart would otherwise pass the records of new topics.
+    private CompletableFuture<ConsumerStream> connect(
+            LocalConsumer consumer, ConsumerEntry entry, ConsumerClient client) {
         if (closeReason != null) {
             throw closeReason;
         }
-        return consumer.connect(entry, client);
+        ConsumerStream stream = consumer.connect(entry, client);
+        CompletableFuture<Void> saved =
+                consumer.saver().savedEntry().equals(entry) ? CompletableFuture.completedFuture(null) : save(consumer);
+        return saved.whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        stream.close();
+                    }
+                })
+                .thenApply(_ -> stream);
+    }
+
+    private static CompletableFuture<Void> save(LocalConsumer consumer) {
+        return consumer.saver().save().thenAccept(problem -> {
+            if (!problem.isEmpty()) {
+                throw new NodeException(ErrorCode.NOT_READY, "cannot save the consumer: " + problem);
+            }
+        });
     }
 
     private static void checkOwner(LocalConsumer consumer, ConsumerClient client) {
@@ -132,14 +152,11 @@ public final class LocalConsumers implements LogHolder {
 
     private CompletableFuture<LocalConsumer> create(ConsumerOptions options, ConsumerClient client) {
         checkLimits(client.name());
+        rate.count(client.name(), context.clock().getAsLong());
         LocalConsumer consumer = new LocalConsumer(context, describe(options, client.name()));
         consumers.put(options.name(), consumer);
-        return consumer.saver()
-                .save()
-                .thenCompose(problem -> problem.isEmpty()
-                        ? entries.write(options.name(), Optional.of(consumer.entry()))
-                        : CompletableFuture.failedFuture(
-                                new NodeException(ErrorCode.NOT_READY, "cannot save the new consumer: " + problem)))
+        return save(consumer)
+                .thenCompose(_ -> entries.write(options.name(), Optional.of(consumer.entry())))
                 .whenComplete((_, failure) -> {
                     if (failure != null && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
                         drop(consumer);
@@ -208,7 +225,7 @@ public final class LocalConsumers implements LogHolder {
                 : CompletableFuture.completedFuture(false);
     }
 
-    /// Fails if the consumer can return after a restart.
+    /// Fails if the consumer remains.
     CompletableFuture<Void> remove(LocalConsumer consumer, String cause) {
         return change(
                 consumer.name(),
@@ -216,23 +233,32 @@ public final class LocalConsumers implements LogHolder {
                         ? CompletableFuture.completedFuture(null)
                         : entries.write(consumer.name(), Optional.empty()).thenCompose(_ -> {
                             log.info("removed the consumer '{}' {}", consumer.name(), cause);
-                            return drop(consumer);
+                            return drop(consumer)
+                                    .thenAcceptAsync(
+                                            problem -> keepIfFailed(consumer, problem), context.node()::tryPost);
                         }));
     }
 
-    private CompletableFuture<Void> drop(LocalConsumer consumer) {
+    /// The result is that of [ConsumerFiles#delete].
+    private CompletableFuture<String> drop(LocalConsumer consumer) {
         consumers.remove(consumer.name());
         consumer.close(removed(consumer.name()), false);
         resultsChanged.run();
-        return context.files()
-                .delete(consumer.entry().id())
-                .thenAcceptAsync(
-                        problem -> {
-                            if (!problem.isEmpty()) {
-                                throw new NodeException(ErrorCode.OUTCOME_UNKNOWN, problem);
-                            }
-                        },
-                        context.node()::tryPost);
+        return context.files().delete(consumer.entry().id());
+    }
+
+    /// The next start would load the file, so the consumer must not seem to be gone until then.
+    private void keepIfFailed(LocalConsumer consumer, String problem) {
+        if (!problem.isEmpty()) {
+            consumers.put(consumer.name(), new LocalConsumer(context, consumer.snapshot()));
+            throw new NodeException(ErrorCode.OUTCOME_UNKNOWN, problem);
+        }
+    }
+
+    /// Call this when the node has left the cluster, which deletes its entries.
+    public void memberLeft() {
+        closeReason = new NodeException(ErrorCode.STOPPED, "the node has left the cluster");
+        List.copyOf(all()).forEach(this::drop);
     }
 
     private static NodeException removed(String name) {
@@ -246,7 +272,8 @@ public final class LocalConsumers implements LogHolder {
     /// because its member is gone.
     void recover(Origin self) {
         for (KnownConsumer each : registry.of(self.name()).values()) {
-            if (each.writer().equals(self)
+            if (closeReason == null
+                    && each.writer().equals(self)
                     && !consumers.containsKey(each.name())
                     && !changes.containsKey(each.name())) {
                 log.warn(

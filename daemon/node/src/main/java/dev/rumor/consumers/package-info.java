@@ -5,10 +5,10 @@
 /// |---|---|
 /// | `ConsumersFeature` | connects the parts to the node |
 /// | `LocalConsumers` | creates, changes and removes the consumers of this node |
-/// | `LocalConsumer` | one of them: its connection, its state, and when it is saved |
+/// | `LocalConsumer` | one of them: its connection and its state |
 /// | `ConsumerProgress` | its position and its results, without I/O |
 /// | `ConsumerFeed`, `Backlog` | read the log for a connection, and count the waiting records |
-/// | `ConsumerFiles` | the files |
+/// | `ConsumerSaver`, `ConsumerFiles` | decide when to save a consumer, and write its file |
 /// | `ConsumerRegistry` | the entries of all members |
 /// | `ClusterConsumers`, `HandlingWait` | ask the members |
 /// | `ConsumerAnswers` | answers them |

@@ -18,7 +18,6 @@ import dev.rumor.consumers.KnownConsumer;
 import dev.rumor.consumers.LocalConsumers;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,6 +49,13 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     /// The entries of the consumers are in the map, so the node knows them when it has the keys.
     private void whenConsumersAreKnown(Answer<?> answer, Runnable action) {
         session.keys.whenReadable("", answer, () -> answer.runOnLoop(action));
+    }
+
+    private <T> CompletableFuture<T> ask(Consumer<Answer<T>> question) {
+        return session.start(answer -> {
+            cluster().admit(answer, false);
+            whenConsumersAreKnown(answer, () -> question.accept(answer));
+        });
     }
 
     @Override
@@ -91,6 +98,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                     + Checks.parse(() -> Wait.all(within)).within().toNanos();
             Run.Draft draft = new Run.Draft(List.of(Checks.encode(topic, payload, session.parts.maxPayload())));
             int checksum = Subject.checksum(payload);
+            cluster().admit(answer, true);
             whenConsumersAreKnown(answer, () -> {
                 List<KnownConsumer> known = cluster().beforeBroadcast(topic);
                 Callback<Acknowledgement> stored = answer.then(result -> answer.onCancel(
@@ -106,17 +114,14 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<Handling> handling(RecordId id) {
-        return session.start(answer -> {
-            Origin origin = Checks.origin(id);
+        return ask(answer -> {
             if (id.number() < 1) {
                 throw new NodeException(ErrorCode.INVALID, "the number of a record must be 1 or more");
             }
-            whenConsumersAreKnown(
-                    answer,
-                    () -> session.parts
-                            .subscriptions()
-                            .findRun(origin, id.number())
-                            .thenAccept(run -> answer.run(_ -> examine(id, run, answer))));
+            session.parts
+                    .subscriptions()
+                    .findRun(Checks.origin(id), id.number())
+                    .thenAccept(run -> answer.run(_ -> examine(id, run, answer)));
         });
     }
 
@@ -139,13 +144,11 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<List<ConsumerStatus>> list(String host) {
-        return session.start(answer -> whenConsumersAreKnown(
-                answer,
-                () -> cluster()
-                        .list(
-                                host,
-                                entry -> mayRemove(entry) || TopicRights.readsOrWritesSome(rights(), entry.topics()),
-                                answer::succeeded)));
+        return ask(answer -> cluster().list(host, this::maySee, answer::succeeded));
+    }
+
+    private boolean maySee(ConsumerEntry entry) {
+        return mayRemove(entry) || TopicRights.readsOrWritesSome(rights(), entry.topics());
     }
 
     private boolean mayRemove(ConsumerEntry entry) {
@@ -154,9 +157,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<List<String>> remove(String name, String host) {
-        return session.start(answer -> {
-            Checks.parse(() -> ConsumerOptions.checkName(name));
-            whenConsumersAreKnown(answer, () -> cluster().remove(name, host, this::mayRemove, answer));
-        });
+        return ask(answer ->
+                cluster().remove(Checks.parse(() -> ConsumerOptions.checkName(name)), host, this::mayRemove, answer));
     }
 }

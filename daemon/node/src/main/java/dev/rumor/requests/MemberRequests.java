@@ -34,6 +34,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
             changes.add("leave", "member", parts.node().view().name());
             change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
                 answer.succeeded(parts.node().view().name());
+                parts.consumers().local().memberLeft();
                 parts.node().close();
             });
         });

@@ -2,6 +2,7 @@ package dev.rumor.consumers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.api.ConsumerStream;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,5 +165,17 @@ class LocalConsumerTest {
 
         assertThat(nextBatch().isEmpty()).isTrue();
         assertThat(nextBatch().gap()).hasValue(new RecordRange(ApiMapper.id(gone, 1), 7));
+    }
+
+    @Test
+    void aClientCannotFloodTheClusterWithChangesOfConsumers() {
+        IntFunction<CompletableFuture<ConsumerStream>> change =
+                k -> onLoop(() -> local.open(ConsumerOptions.of("purge", "t" + k), CLIENT));
+        for (int k = 1; k < ChangeRate.MAX_PER_MINUTE; k++) {
+            change.apply(k).join();
+        }
+        assertThatThrownBy(change.apply(0)::join).hasMessageContaining("200 times within a minute, which is the limit");
+        clock.addAndGet(60_000);
+        assertThat(change.apply(0).join()).isNotNull();
     }
 }

@@ -22,10 +22,12 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -210,8 +212,13 @@ class ConsumersTest {
 
             assertThat(purge.flush()).isFalse();
             assertThat(states(node, id)).containsExactly(State.HANDLED);
-            assertFails(
-                    () -> node.consume(ConsumerOptions.of("new")), ErrorCode.NOT_READY, "cannot save the new consumer");
+            assertFails(() -> node.consume(ConsumerOptions.of("new")), ErrorCode.NOT_READY, "cannot save the consumer");
+            for (int k = 0; k < 2; k++) {
+                assertFails(
+                        () -> node.consume(ConsumerOptions.of("purge", "cache.*", "news")),
+                        ErrorCode.NOT_READY,
+                        "cannot save the consumer");
+            }
         }
         node.close();
         Files.delete(directory.resolve("n1/consumers"));
@@ -263,6 +270,38 @@ class ConsumersTest {
             node.consume(PURGE).close();
             assertThat(node.status().records()).isEqualTo(before + 1);
         }
+    }
+
+    @Test
+    void anAcknowledgementOfAnEarlierConnectionIsIgnored() throws IOException {
+        Rumor node = nodes.start("n1");
+        try (RecordConsumer earlier = node.consume(PURGE)) {
+            send(node, "cache.pages", "one");
+            send(node, "cache.pages", "two");
+            earlier.next();
+            ReadEvent late = earlier.next();
+            try (RecordConsumer purge = node.consume(PURGE)) {
+                ReadEvent one = purge.next();
+                purge.next();
+                purge.acknowledge(late);
+                purge.acknowledge(one);
+                purge.flush();
+                assertThat(status(node).lag()).hasValue(1);
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatLeavesForgetsItsConsumers() throws IOException {
+        Rumor seed = nodes.start("seed");
+        Rumor node = nodes.startDurable("n1", directory, "seeds", TestNodes.address(seed));
+        node.consume(PURGE).close();
+        await().until(() -> TestNodes.seesCompleteCluster(node, 2));
+        try (RumorClient client = RumorClient.connect(node.address(), MINUTE)) {
+            client.leave(MINUTE);
+        }
+        node.close();
+        assertThat(directory.resolve("n1/consumers")).isEmptyDirectory();
     }
 
     // --- the log
@@ -337,6 +376,50 @@ class ConsumersTest {
         await().until(() -> hasTrimmed(node, earlier));
         try (RecordConsumer purge = node.consume(PURGE)) {
             assertThat(handle(purge)).isEqualTo("gap");
+        }
+    }
+
+    @Test
+    void aSlowConsumerCanAcknowledgeAllThatFollowsTheRecordsOfOthers() throws IOException {
+        Rumor node = nodes.startDurable("n1", directory, "retain-bytes", "1MiB", "retain-hard", "6MiB");
+        Rumor writer = nodes.start("n2", node);
+        try (RecordConsumer purge = node.consume(PURGE)) {
+            RecordId other = send(writer, "news", "not for it");
+            await().until(() -> !hasTrimmed(node, other));
+            RecordId second = send(writer, "news", "not for it");
+            // The consumer does not read, so only the count of its backlog passes these records.
+            await().until(() -> {
+                rewriteKey(writer, 1);
+                return hasTrimmed(node, second);
+            });
+            RecordId last = send(writer, "cache.pages", "last");
+
+            await().until(() -> handle(purge).equals("last"));
+            assertThat(states(node, last)).containsExactly(State.HANDLED);
+        }
+    }
+
+    @Test
+    void aStoppedConsumerGetsTheRecordsOfMembersThatHaveLeft() throws IOException {
+        Rumor node = nodes.startDurable("n1", directory);
+        nodes.start("trimming", Map.of("seeds", TestNodes.address(node), "retain-for", "1s"));
+        node.consume(PURGE).close();
+        List<String> sent = new ArrayList<>();
+        for (int k = 0; k < 9; k++) {
+            try (Rumor writer = nodes.start("w" + k, node)) {
+                writer.broadcast("cache.pages", writer.name().getBytes(UTF_8), Wait.all(MINUTE))
+                        .join();
+                sent.add(writer.name());
+            }
+        }
+        await().until(() -> !node.host().api().keys().map().retiredOrigins().isEmpty());
+        // A member that has trimmed the log of a former member closes it.
+        await().until(() -> nodes.all().get(1).status().records() == 0);
+        send(node, "cache.pages", "last");
+
+        try (RecordConsumer purge = node.consume(PURGE)) {
+            assertThat(Stream.generate(() -> handle(purge)).takeWhile(text -> !text.equals("last")))
+                    .containsExactlyInAnyOrderElementsOf(sent);
         }
     }
 }

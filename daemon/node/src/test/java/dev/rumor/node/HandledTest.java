@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,6 +235,24 @@ class HandledTest {
     private static Settings ofRelease05(Settings own) {
         return Settings.of(own.name(), own.cluster(), own.addresses(), true, "0.5.0")
                 .withForgetAfter(true, own.forgetAfter());
+    }
+
+    @Test
+    void theNumberOfWaitingBroadcastsHasALimit() throws IOException {
+        Rumor node = nodes.start("n1");
+        node.consume(PURGE).close();
+        List<CompletableFuture<Handling>> waiting = IntStream.range(0, 1_024)
+                .mapToObj(_ -> broadcast(node, Duration.ofHours(1)))
+                .toList();
+
+        assertFails(() -> broadcast(node, MINUTE).join(), ErrorCode.OVERLOADED, "the limit is 1024");
+
+        assertThat(waiting).noneMatch(CompletableFuture::isDone);
+        await().until(() -> status(node).lag().orElseThrow() == 1_024);
+        node.removeConsumer("purge", "").join();
+        waiting.forEach(CompletableFuture::join);
+        await().ignoreExceptions()
+                .until(() -> broadcast(node, MINUTE).join().consumers().isEmpty());
     }
 
     // --- rights

@@ -17,18 +17,18 @@ final class QueryRoutes {
     /// Further queries get no answer, so their senders report this member as unknown.
     static final int MAX_QUERIES = 1_024;
 
-    /// Each broadcast that waits for consumers asks a question, so these have a limit of their own.
-    static final int MAX_HANDLING_QUERIES = 32_768;
+    /// Each broadcast that waits for consumers asks a question, so those about consumers have their own limit.
+    static final int MAX_CONSUMER_QUERIES = 32_768;
 
     private static final long OWN = -1;
 
-    private record Source(long link, long nanos, boolean isHandling) {}
+    private record Source(long link, long nanos, boolean isAboutConsumers) {}
 
     private final Supplier<List<Long>> links;
     private final BiConsumer<List<Long>, Message> send;
     private final LongSupplier clock;
     private final SequencedMap<Long, Source> sources = new LinkedHashMap<>();
-    private int handlingQueries;
+    private int consumerQueries;
 
     /// @param links those whose peers know these messages
     /// @param clock monotonic nanoseconds
@@ -47,9 +47,9 @@ final class QueryRoutes {
     /// Forwards a new query, and returns whether this node has to answer it.
     boolean accept(long link, Query query) {
         expire();
-        boolean isFull = isHandling(query)
-                ? handlingQueries >= MAX_HANDLING_QUERIES
-                : sources.size() - handlingQueries >= MAX_QUERIES;
+        boolean isFull = isAboutConsumers(query)
+                ? consumerQueries >= MAX_CONSUMER_QUERIES
+                : sources.size() - consumerQueries >= MAX_QUERIES;
         if (isFull || sources.containsKey(query.id())) {
             return false;
         }
@@ -76,19 +76,20 @@ final class QueryRoutes {
     }
 
     private void add(Query query, long link) {
-        if (sources.putIfAbsent(query.id(), new Source(link, clock.getAsLong(), isHandling(query))) == null) {
-            handlingQueries += isHandling(query) ? 1 : 0;
+        if (sources.putIfAbsent(query.id(), new Source(link, clock.getAsLong(), isAboutConsumers(query))) == null) {
+            consumerQueries += isAboutConsumers(query) ? 1 : 0;
         }
     }
 
-    private static boolean isHandling(Query query) {
-        return query.topic() == Question.Topic.HANDLING.ordinal();
+    private static boolean isAboutConsumers(Query query) {
+        return query.topic() == Question.Topic.HANDLING.ordinal()
+                || query.topic() == Question.Topic.CONSUMERS.ordinal();
     }
 
     private void expire() {
         long oldest = clock.getAsLong() - MemberQueries.MAX_WAIT.toNanos();
         while (!sources.isEmpty() && sources.firstEntry().getValue().nanos - oldest < 0) {
-            handlingQueries -= sources.pollFirstEntry().getValue().isHandling ? 1 : 0;
+            consumerQueries -= sources.pollFirstEntry().getValue().isAboutConsumers ? 1 : 0;
         }
     }
 }

@@ -31,4 +31,15 @@ class QueryRoutesTest {
         assertThat(routes.accept(1, new Query(-1, 0, 0, EMPTY))).isTrue();
         assertThat(receivers).containsExactly(List.of(1L, 3L), List.of(2L));
     }
+
+    @Test
+    void questionsAboutConsumersDoNotDisplaceOthers() {
+        QueryRoutes routes = new QueryRoutes(List::of, (_, _) -> {}, () -> 0);
+        for (int id = 0; id <= QueryRoutes.MAX_CONSUMER_QUERIES; id++) {
+            Question.Topic topic = id % 2 == 0 ? Question.Topic.HANDLING : Question.Topic.CONSUMERS;
+            assertThat(routes.accept(1, new Query(id, 0, topic.ordinal(), EMPTY)))
+                    .isEqualTo(id < QueryRoutes.MAX_CONSUMER_QUERIES);
+        }
+        assertThat(routes.accept(1, new Query(-1, 0, 0, EMPTY))).isTrue();
+    }
 }

@@ -183,7 +183,12 @@ public final class Subscriptions {
 
     /// Opens a reader without an end, which reports its [progress][LogReader#takeProgress].
     public LogReader follow(ReaderStart start, RecordFilter filter) {
-        ReaderPosition position = new ReaderPosition(withClosedLogs(new HashMap<>(start.position())), true);
+        // Unlike a new reader, it must not pass a closed log of which this node has records.
+        Map<Origin, Long> numbers = withClosedLogs(new HashMap<>());
+        numbers.keySet()
+                .removeIf(origin -> logs.last(origin) > 0 || start.missing().containsKey(origin));
+        numbers.putAll(start.position());
+        ReaderPosition position = new ReaderPosition(numbers, true);
         position.takeProgress();
         start.missing().forEach((origin, upTo) -> {
             position.setUnknown(origin, upTo);
