@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 final class BroadcastEndpoint {
 
@@ -20,6 +21,8 @@ final class BroadcastEndpoint {
     private static final String VERSION_TOPIC = "version";
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Pattern WAIT = Pattern.compile("local|majority|all|handled|[0-9]+");
 
     private final Sessions sessions;
     private final boolean readOnly;
@@ -32,6 +35,11 @@ final class BroadcastEndpoint {
     /// The body is the payload. Its content type is ignored.
     ApiResponse broadcast(ApiRequest request) {
         String topic = request.parameter("topic").orElse("");
+        String wait = request.parameter("wait").orElse("local");
+        if (!WAIT.matcher(wait).matches()) {
+            throw HttpError.invalid(
+                    "'" + wait + "' is not valid: use local, majority, all, handled or a number of members");
+        }
         return waitsForConsumers(request)
                 ? broadcastHandled(request, topic)
                 : broadcast(request, topic, request.body(), parseWait(request));

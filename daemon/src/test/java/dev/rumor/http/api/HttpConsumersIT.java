@@ -222,6 +222,7 @@ class HttpConsumersIT {
         assertRefused(post(node, RECORDS + "?topic=a", ""), 400, "known parameters: expire, from, topics");
         assertRefused(http.get(node, RECORDS), 405, "supports only POST");
         assertRefused(post(node, "/v1/broadcast?wait=handled&within=25h", ""), 400, "24");
+        assertRefused(post(node, "/v1/broadcast?wait=handle", ""), 400, "all, handled or a number");
         assertRefused(http.send(node, "PUT", "/v1/keys/a?wait=handled", ""), 400, "only to broadcasts");
         assertRefused(post(node, "/v1/revert/a?wait=handled", ""), 400, "only to broadcasts");
         assertThat(consumers(node, "")).isEmpty();
