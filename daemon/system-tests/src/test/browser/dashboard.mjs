@@ -9,13 +9,15 @@ export async function press(page, ...buttons) {
 }
 
 // Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use, and
-// /ready answers 503. The options are those of a browser context, a `bearer` value, and a `refusedKey`, which gets 400.
-export async function open(url, { bearer, refusedKey, ...options }, check) {
+// /ready answers 503. The options are those of a browser context, a `bearer` value, a `refusedKey`, which gets 400,
+// and an `unavailablePath`, which gets 503.
+export async function open(url, { bearer, refusedKey, unavailablePath, ...options }, check) {
   const context = await browser.newContext(options);
   const page = await context.newPage();
   if (bearer) await page.addInitScript(value => sessionStorage.setItem("token", value), bearer);
   const errors = [];
   const isExpected = message => message.location().url.endsWith("/ready") && /status of 503/.test(message.text())
+    || unavailablePath && message.location().url.endsWith(unavailablePath) && /status of 503/.test(message.text())
     || refusedKey && message.location().url.includes(encodeURIComponent(refusedKey)) && /status of 400/.test(message.text())
     || message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
   page.setDefaultTimeout(60_000);

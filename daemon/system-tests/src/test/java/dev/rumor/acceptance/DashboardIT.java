@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.OneAtATime;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.ClusterSecrets;
@@ -18,6 +22,7 @@ import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.node.EarlierRelease;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
@@ -184,6 +189,37 @@ class DashboardIT {
         Files.createDirectories(SCREENSHOTS);
 
         browser.check("sick-member.mjs", url(server), SCREENSHOTS);
+    }
+
+    @Test
+    void consumersThatNeedAttentionAreShownFirst() throws Exception {
+        Browser browser = Browser.required();
+        DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0"));
+        Rumor first = server.rumor();
+        DaemonNode absent = start("n2", Map.of("seeds", first.address().toString()));
+        absent.rumor().consume(ConsumerOptions.of("remote")).close();
+        await().until(() -> first.consumers("*").join().size() == 1);
+        absent.close();
+        first.consume(ConsumerOptions.of("idle", "<b>\u202enews")).close();
+        first.consume(ConsumerOptions.of("reindex", "cache.pages", "search.*")).close();
+        DaemonNode mixed = start("m1", Map.of("http", "127.0.0.1:0", "cluster", "default"));
+        mixed.rumor().consume(ConsumerOptions.of("local")).close();
+        try (TestNodes older = EarlierRelease.nodes("0.5.0");
+                RecordConsumer _ = first.consume(ConsumerOptions.of("audit", "orders.*"));
+                RecordConsumer purge = first.consume(ConsumerOptions.of("purge", "cache.*"))) {
+            older.start("old", mixed.rumor());
+            first.broadcast("cache.pages", new byte[0]).join();
+            purge.acknowledge(purge.next(), Outcome.retrying("<img src=x>\u202e exit code 1"));
+            purge.flush();
+            await().until(() -> mixed.rumor().members().size() == 2
+                    && first.consumers("").join().stream()
+                                    .filter(ConsumerStatus::needsAttention)
+                                    .count()
+                            == 2);
+            Files.createDirectories(SCREENSHOTS);
+
+            browser.check("consumers.mjs", url(server), SCREENSHOTS, url(mixed));
+        }
     }
 
     private void writeOnSecondNodeWhileFirstIsStopped() throws IOException {

@@ -5,6 +5,7 @@ import { Access, Account, SignIn } from "./access.js";
 import { call, request } from "./api.js";
 import { Broadcasts } from "./broadcasts.js";
 import { clusterSummary, useCluster, useClusterStream } from "./cluster.js";
+import { Consumers } from "./consumers.js";
 import { Folder } from "./folder.js";
 import { FolderHistory } from "./folder-history.js";
 import { useEvent, usePoll } from "./hooks.js";
@@ -28,6 +29,7 @@ const TABS = Object.entries({
   Members: { members: Members, member: Member },
   Broadcasts: { broadcasts: Broadcasts },
   Access: { access: Tokens },
+  Consumers: { consumers: Consumers },
 });
 
 function Header({ tab, subject, access }) {

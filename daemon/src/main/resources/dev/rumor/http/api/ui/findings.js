@@ -14,7 +14,10 @@ const COLUMNS = ["Severity", "Subject", "Problem and remedy"];
 const FIRST_ROWS = 8;
 const ROLLOUT_AGE_MS = 86_400_000;
 
-const ofMember = finding => ({ ...finding, subject: finding.member, href: link("member", { name: finding.member }) });
+const ofMember = finding => ({
+  ...finding, subject: finding.member,
+  href: finding.kind === "consumer" ? link("consumers", { host: finding.member }) : link("member", { name: finding.member }),
+});
 
 function ofRollouts(all) {
   const isReplaced = rollout => rollout.keys.every(key => all.some(each => each.started > rollout.started && each.keys.includes(key)));

@@ -1,0 +1,68 @@
+// The consumers of all members, or of the host in the URL.
+import { useAccess } from "./access.js";
+import { call, url } from "./api.js";
+import { number, plural } from "./format.js";
+import { usePoll } from "./hooks.js";
+import { Age, Card, Foreign, Listing, Pending, Problem, html, link } from "./widgets.js";
+
+// Each question goes to all members that have a consumer.
+const POLL = { every: 10_000, isCostly: true };
+const COLUMNS = ["Host", "Name", "Topics", "State", "Lag", "Last failure"];
+
+// A member of an earlier release prevents questions to the others, but this node still knows its own consumers.
+async function readConsumers(host) {
+  try {
+    return await call(url("v1/consumers", { host }));
+  } catch (refusal) {
+    if (refusal.code !== "needs_upgrade") throw refusal;
+    return { refusal, consumers: host ? undefined : (await call("v1/consumers?host=")).consumers };
+  }
+}
+
+const isUnknown = consumer => consumer.state === "unknown";
+const byName = new Intl.Collator("en", { numeric: true }).compare;
+const problemsFirst = (a, b) =>
+  b.needs_attention - a.needs_attention || isUnknown(b) - isUnknown(a) || byName(a.host, b.host) || byName(a.name, b.name);
+
+const toneOf = consumer => consumer.needs_attention ? "bad" : { unknown: "warm", running: "good" }[consumer.state] ?? "soft";
+
+const Failure = ({ of }) => html`<${Foreign} text=${of.reason || "no reason"} /><p class="soft small"><${Age} time=${of.time} /></p>`;
+
+// The description of a failing consumer would repeat its last failure.
+const row = consumer => html`
+  <tr key="${consumer.host} ${consumer.name}">
+    <td><a href=${link("member", { name: consumer.host })}>${consumer.host}</a></td>
+    <td>${consumer.name}</td>
+    <td>${consumer.topics.map(topic => html`<span class="badge soft"><${Foreign} text=${topic || "(empty)"} /></span>`)}</td>
+    <td><span class="badge ${toneOf(consumer)}"><${Foreign} text=${consumer.state === "failing" ? "failing" : consumer.description} /></span></td>
+    <td class="lag">${consumer.lag === undefined ? "unknown" : number.format(consumer.lag)}</td>
+    <td class="last-failure">${consumer.last_failure ? html`<${Failure} of=${consumer.last_failure} />` : isUnknown(consumer) && "unknown"}</td>
+  </tr>`;
+
+const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.last_failure?.reason, ...consumer.topics];
+
+function summary(consumers) {
+  const problems = consumers.filter(each => each.needs_attention).length, unknown = consumers.filter(isUnknown).length;
+  return [
+    plural(consumers.length, "consumer"),
+    problems && `${number.format(problems)} ${problems === 1 ? "needs" : "need"} attention`,
+    unknown && `${number.format(unknown)} unknown`,
+  ].filter(Boolean).join(", ");
+}
+
+export function Consumers({ query: { host } }) {
+  const { secured, isAdmin } = useAccess();
+  const result = usePoll(() => readConsumers(host), [host], POLL), refusal = result.data?.refusal;
+  const consumers = result.data?.consumers?.toSorted(problemsFirst);
+  const title = host ? `Consumers of ${host}` : refusal ? "Consumers of this node" : "Consumers";
+  const aside = html`
+    <p>${consumers && summary(consumers)} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
+      ${" "}<button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
+  return html`
+    <${Card} id="consumers" title=${title} aside=${aside}>
+      <${Pending} of=${result} />
+      <${Problem} error=${refusal}><br />The consumers of other members are unknown.<//>
+      ${consumers && html`<${Listing} items=${consumers} noun="consumer" columns=${COLUMNS} words=${words} row=${row} />`}
+      ${secured && !isAdmin && html`<p class="soft small">Your token can hide consumers.</p>`}
+    <//>`;
+}
