@@ -353,6 +353,20 @@ groups:
           summary: "failing watchers on {{ $labels.node }}: {{ $value }}"
           description: Programs on this host can have old values. `rumor doctor` names the watchers.
 
+      - alert: RumorConsumerUnhealthy
+        expr: |
+          rumor_consumers_unhealthy
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
+          > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.state }} consumers on {{ $labels.node }}: {{ $value }}"
+          description: >-
+            This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
+            start the program, or remove a consumer that is no longer needed.
+
       - alert: RumorFileInvalid
         expr: |
           rumor_files_invalid

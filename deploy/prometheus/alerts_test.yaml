@@ -477,6 +477,38 @@ tests:
       - eval_time: 9m
         alertname: RumorFileInvalid
 
+  - name: a lasting problem of a consumer is reported with its state, but a restart of its program is not
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="failing"}
+        values: 2x28 0x11
+      - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="stuck"}
+        values: 1x28 0x11
+      - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="stopped"}
+        values: 0x15 1x12 0x11
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RumorConsumerUnhealthy
+      - eval_time: 6m
+        alertname: RumorConsumerUnhealthy
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, state: failing}
+            exp_annotations:
+              summary: "failing consumers on n1: 2"
+              description: >-
+                This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
+                start the program, or remove a consumer that is no longer needed.
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, state: stuck}
+            exp_annotations:
+              summary: "stuck consumers on n1: 1"
+              description: >-
+                This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
+                start the program, or remove a consumer that is no longer needed.
+      - eval_time: 9m
+        alertname: RumorConsumerUnhealthy
+
   - name: the death of the last daemon causes an alert until a daemon returns
     interval: 1m
     input_series:
