@@ -87,6 +87,24 @@ class ReverseProxyIT {
     }
 
     @Test
+    void theExampleOfAConsumerHandlesBroadcastsUntilItIsRemoved() throws IOException {
+        Path script = Files.writeString(home.resolve("consume.py"), example("python", "/v1/consumers/"));
+        for (String address : List.of(direct, documented, plain)) {
+            Program consumer = run("python3", script.toString(), "http://" + address);
+            await().until(() -> node.rumor().consumers("").join().size() == 1);
+
+            assertThat(Curl.request(
+                            "http://" + address + "/v1/broadcast?topic=cache.a&wait=handled&within=1m", "-d/prices"))
+                    .startsWith("HTTP/1.1 201 ");
+
+            node.rumor().removeConsumer("purge", "").join();
+            assertThat(consumer.exitCode()).isEqualTo(1);
+            assertThat(consumer.outputLines()).containsExactly("purge /prices");
+            assertThat(consumer.errorLines()).containsExactly("the consumer 'purge' was removed");
+        }
+    }
+
+    @Test
     void theExamplesEndIfTheNodeRefusesTheirRequest() throws IOException {
         for (Program each : startExamples(documented + "/nowhere")) {
             assertThat(each.exitCode()).isEqualTo(1);
