@@ -102,8 +102,11 @@ class FollowingCommandsTest {
     @Test
     void aRepeatingHandlerContinuesAfterARestartOfItsDaemon() throws IOException {
         Rumor n1 = startNode("n1");
+        // The status of a record leaves out consumers that began later.
+        run(n1, "broadcast first");
+        run(n1, "tail --from start --limit 1 --consumer c");
         String id = run(n1, "broadcast x").out().strip();
-        RunningCommand tail = start(n1, "tail --from start --limit 1 --consumer c --exec", "test -e '" + home + "/go'");
+        RunningCommand tail = start(n1, "tail --limit 1 --consumer c --exec", "test -e '" + home + "/go'");
         tail.awaitErr("next attempt");
         n1.close();
         tail.awaitErr("trying again");
