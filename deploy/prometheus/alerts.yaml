@@ -353,16 +353,17 @@ groups:
           summary: "failing watchers on {{ $labels.node }}: {{ $value }}"
           description: Programs on this host can have old values. `rumor doctor` names the watchers.
 
+      # A program in a crash loop alternates between the states.
       - alert: RumorConsumerUnhealthy
         expr: |
-          rumor_consumers_unhealthy
+          sum without (state) (rumor_consumers_unhealthy)
           * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
           > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.state }} consumers on {{ $labels.node }}: {{ $value }}"
+          summary: "stuck, failing or stopped consumers on {{ $labels.node }}: {{ $value }}"
           description: >-
             This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
             start the program, or remove a consumer that is no longer needed.

@@ -477,15 +477,13 @@ tests:
       - eval_time: 9m
         alertname: RumorFileInvalid
 
-  - name: a lasting problem of a consumer is reported with its state, but a restart of its program is not
+  - name: a consumer is reported after five minutes, even if its state changes meanwhile
     interval: 15s
     input_series:
       - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
         values: 1x40
-      - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="failing"}
-        values: 2x28 0x11
       - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="stuck"}
-        values: 1x28 0x11
+        values: 1x15 0x23
       - series: rumor_consumers_unhealthy{job="rumor",instance="a:7500",state="stopped"}
         values: 0x15 1x12 0x11
     alert_rule_test:
@@ -494,15 +492,9 @@ tests:
       - eval_time: 6m
         alertname: RumorConsumerUnhealthy
         exp_alerts:
-          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, state: failing}
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
             exp_annotations:
-              summary: "failing consumers on n1: 2"
-              description: >-
-                This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
-                start the program, or remove a consumer that is no longer needed.
-          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, state: stuck}
-            exp_annotations:
-              summary: "stuck consumers on n1: 1"
+              summary: "stuck, failing or stopped consumers on n1: 1"
               description: >-
                 This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
                 start the program, or remove a consumer that is no longer needed.

@@ -55,6 +55,10 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
     /// Waits for the daemon. Returns false if a crash or a lost connection can still repeat acknowledged events.
     boolean flush();
 
+    /// Returns false when an acknowledgement or a [#flush] has found the connection lost or replaced. Stop repeating
+    /// the current event then, and call [#hasNext].
+    boolean isConnected();
+
     /// See [Subscription#onContactChange].
     void onContactChange(Consumer<Optional<Duration>> listener);
 

@@ -111,8 +111,12 @@ final class RemoteConsumer implements RecordConsumer {
 
     @Override
     public boolean isReady() {
-        Link link = reconnector.current();
-        return !reconnector.isClosed() && link.acknowledger.failure() == null && link.reader.isReady();
+        return isConnected() && reconnector.current().reader.isReady();
+    }
+
+    @Override
+    public boolean isConnected() {
+        return !reconnector.isClosed() && reconnector.current().acknowledger.failure() == null;
     }
 
     @Override

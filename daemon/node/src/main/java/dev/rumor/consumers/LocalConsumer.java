@@ -67,7 +67,7 @@ final class LocalConsumer {
     /// 0 while it is connected.
     private long stoppedMillis;
 
-    /// The last time at which it connected, acknowledged a record, or had no record to acknowledge.
+    /// When it has last acknowledged a record, or had none to acknowledge. A program in a crash loop makes no progress.
     private long progressMillis;
 
     private boolean isFailing;
@@ -82,6 +82,7 @@ final class LocalConsumer {
         this.saver = new ConsumerSaver(context.node(), context.files(), this::snapshot, saved);
         this.lastFailure = saved.lastFailure();
         this.loadedMillis = now();
+        this.progressMillis = now();
         this.ignoresBeforeMillis = saved.ignoresBeforeMillis();
         // The time in which the daemon was down must not expire a consumer that was connected until then.
         this.stoppedMillis = saved.stoppedMillis() == 0 ? now() : saved.stoppedMillis();
@@ -121,7 +122,6 @@ final class LocalConsumer {
         entry = changed;
         connection = client.connection();
         stoppedMillis = 0;
-        progressMillis = now();
         isFailing = false;
         progress.restart();
         feed = new ConsumerFeed(context.node(), openReader(), progress, client, this::disconnected);

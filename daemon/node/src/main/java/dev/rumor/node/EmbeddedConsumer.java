@@ -131,7 +131,12 @@ final class EmbeddedConsumer implements RecordConsumer {
 
     @Override
     public boolean isReady() {
-        return !isClosed && link.acknowledger.failure() == null && events.hasNext();
+        return isConnected() && events.hasNext();
+    }
+
+    @Override
+    public boolean isConnected() {
+        return !isClosed && link.acknowledger.failure() == null;
     }
 
     @Override

@@ -25,10 +25,18 @@ public final class ConfigSources {
     /// The environment variable that contains the path of the file.
     public static final String FILE_VARIABLE = "RUMOR_CONFIG";
 
-    /// Variables that are not settings of a node: those of the client and of the launcher.
+    /// Variables that are not settings of a node: those of the client, of its commands, and of the launcher.
     private static final Set<String> OTHER_VARIABLES = Set.of(
             FILE_VARIABLE,
             "RUMOR_NODE",
+            "RUMOR_ID",
+            "RUMOR_TOPIC",
+            "RUMOR_ORIGIN",
+            "RUMOR_TIME",
+            "RUMOR_ATTEMPT",
+            "RUMOR_GAP",
+            "RUMOR_PREFIX",
+            "RUMOR_CHANGED",
             "RUMOR_TOKEN_FILE",
             "RUMOR_CLIENT_CERT",
             "RUMOR_CLIENT_KEY",

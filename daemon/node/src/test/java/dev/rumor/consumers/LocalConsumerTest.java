@@ -124,6 +124,15 @@ class LocalConsumerTest {
     }
 
     @Test
+    void aNewConnectionIsNoProgress() {
+        deliver();
+        after(Duration.ofMinutes(1));
+        stream = onLoop(() -> local.open(ConsumerOptions.of("purge"), CLIENT)).join();
+        deliver();
+        assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.STUCK);
+    }
+
+    @Test
     void aReplyIsDroppedAfterTenMinutesOrAfter256LaterOnes() {
         List<RecordId> ids = new ArrayList<>();
         for (int k = 0; k <= LocalConsumer.MAX_REPLIES; k++) {

@@ -88,9 +88,15 @@ class ReverseProxyIT {
 
     @Test
     void theExampleOfAConsumerHandlesBroadcastsUntilItIsRemoved() throws IOException {
-        Path script = Files.writeString(home.resolve("consume.py"), example("python", "/v1/consumers/"));
+        Path script = Files.writeString(
+                home.resolve("consume.py"),
+                DocumentationPage.read("docs/guides/consumers.md")
+                        .blocks("python")
+                        .findFirst()
+                        .orElseThrow()
+                        .text());
         for (String address : List.of(direct, documented, plain)) {
-            Program consumer = run("python3", script.toString(), "http://" + address);
+            Program consumer = run("python3", script.toString(), address);
             await().until(() -> node.rumor().consumers("").join().size() == 1);
 
             assertThat(Curl.request(
@@ -99,7 +105,7 @@ class ReverseProxyIT {
 
             node.rumor().removeConsumer("purge", "").join();
             assertThat(consumer.exitCode()).isEqualTo(1);
-            assertThat(consumer.outputLines()).containsExactly("purge /prices");
+            assertThat(consumer.outputLines()).containsExactly("cached: ['/news']");
             assertThat(consumer.errorLines()).containsExactly("the consumer 'purge' was removed");
         }
     }

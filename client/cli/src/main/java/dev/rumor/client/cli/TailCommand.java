@@ -78,8 +78,7 @@ public final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         handler = createHandler();
-        try (RecordConsumer consumer =
-                source.open(spec, stdio, handler == null ? stdio::printError : handler::connectionChanged)) {
+        try (RecordConsumer consumer = source.open(spec, stdio)) {
             if (reportsContact) {
                 consumer.onContactChange(this::printContact);
             }

@@ -69,10 +69,8 @@ final class TailSource {
     }
 
     /// Checks the options, and connects. A new node is not ready until it has met its cluster, so this method waits.
-    ///
-    /// @param consumerLog gets the messages about the connection of a named consumer
-    RecordConsumer open(CommandSpec spec, Stdio stdio, Consumer<String> consumerLog) throws InterruptedException {
-        Supplier<RecordConsumer> connect = isNamed() ? consumer(spec, consumerLog) : subscription(spec, stdio);
+    RecordConsumer open(CommandSpec spec, Stdio stdio) throws InterruptedException {
+        Supplier<RecordConsumer> connect = isNamed() ? consumer(spec, stdio::printError) : subscription(spec, stdio);
         for (boolean isFirst = true; ; isFirst = false) {
             try {
                 return connect.get();

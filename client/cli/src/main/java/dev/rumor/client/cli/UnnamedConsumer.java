@@ -79,6 +79,11 @@ final class UnnamedConsumer implements RecordConsumer {
     }
 
     @Override
+    public boolean isConnected() {
+        return true;
+    }
+
+    @Override
     public void onContactChange(Consumer<Optional<Duration>> listener) {
         subscription.onContactChange(listener);
     }

@@ -10,10 +10,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -29,20 +25,11 @@ public final class RecordHandler {
     /// How often a pause checks that the consumer still has its connection.
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// A failed connection shows its cause without a request, so this wait is short.
-    private static final long CAUSE_MILLIS = 200;
-
     private final Handler handler;
     private final HandlerCommand command;
     private final Clock clock;
     private final Duration firstPause;
     private final Consumer<String> log;
-
-    /// A call of `hasNext` on another thread. No other thread reads while it exists.
-    private @Nullable CompletableFuture<Boolean> lookahead;
-
-    /// Whether the connection that delivered the current event was lost.
-    private volatile boolean hasLostConnection;
 
     /// The attempts for an event continue if a new connection delivers it again.
     private @Nullable RecordId attempted;
@@ -58,22 +45,14 @@ public final class RecordHandler {
         this.log = log;
     }
 
-    /// Pass this method as the log to [dev.rumor.client.RumorClient#consume]. Only these messages show that the
-    /// consumer connects again, and will repeat the current event.
-    public void connectionChanged(String message) {
-        hasLostConnection = true;
-        log.accept(message);
-    }
-
     /// Handles events until the consumer is closed, or until [#stop].
     ///
     /// @param limit the number of records after which it returns; 0 for no limit
     /// @throws RumorException if the consumer was removed, or a newer connection has taken over
     public void run(RecordConsumer consumer, long limit) throws InterruptedException {
         long records = 0;
-        while ((limit == 0 || records < limit) && !command.isStopped() && hasNext(consumer)) {
+        while ((limit == 0 || records < limit) && !command.isStopped() && consumer.hasNext()) {
             ReadEvent event = consumer.nextWithSuffix();
-            hasLostConnection = false;
             if (handle(consumer, event) && event instanceof ReadEvent.Received) {
                 records++;
             }
@@ -162,40 +141,9 @@ public final class RecordHandler {
         return false;
     }
 
-    /// A flush also fails if only the disk of the daemon is faulty. `hasNext` shows the difference, but in that case it
-    /// waits for the next record, so it runs on another thread.
-    private boolean keepsConnection(RecordConsumer consumer) throws InterruptedException {
-        if (consumer.flush()) {
-            return !hasLostConnection;
-        }
-        if (lookahead == null) {
-            lookahead = CompletableFuture.supplyAsync(consumer::hasNext, RecordHandler::startThread);
-        }
-        awaitLookahead(CAUSE_MILLIS);
-        return !hasLostConnection;
-    }
-
-    private static void startThread(Runnable task) {
-        Thread thread = new Thread(task, "rumor-next-record");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private boolean hasNext(RecordConsumer consumer) throws InterruptedException {
-        awaitLookahead(Long.MAX_VALUE);
-        return consumer.hasNext();
-    }
-
-    private void awaitLookahead(long millis) throws InterruptedException {
-        try {
-            if (lookahead != null) {
-                lookahead.get(millis, TimeUnit.MILLISECONDS);
-                lookahead = null;
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
-        } catch (TimeoutException stillWaiting) {
-            // The consumer waits for a record or for its daemon.
-        }
+    /// A flush that fails only because of the daemon's disk must not stop the attempts.
+    private static boolean keepsConnection(RecordConsumer consumer) {
+        consumer.flush();
+        return consumer.isConnected();
     }
 }

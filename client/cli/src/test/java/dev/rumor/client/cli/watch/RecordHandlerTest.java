@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -99,6 +98,13 @@ class RecordHandlerTest {
     }
 
     @Test
+    void theAttemptsContinueWhenANewConnectionDeliversTheRecordAgain() throws Exception {
+        consumer.onAcknowledge = () -> consumer.isConnected = false;
+        run("[ $RUMOR_ATTEMPT = 2 ]", record(ID, ""), record(ID, ""));
+        assertThat(consumer.outcomes).containsExactly(Outcome.retrying("exit code 1"), Outcome.HANDLED);
+    }
+
+    @Test
     void aGapRunsOnlyItsOwnCommand() throws Exception {
         ReadEvent gap = new ReadEvent.Gap(new RecordRange(ID, 5), "");
         run(": >record", gap);
@@ -168,24 +174,24 @@ class RecordHandlerTest {
         new RecordHandler(options, clock.withZone(ZoneOffset.UTC), Duration.ofMillis(1), log::add).run(consumer, 0);
     }
 
-    /// Like a real consumer, it waits in `hasNext` while it has no further event. It ends when the last one is done.
+    /// It ends after its last event.
     private static final class ScriptedConsumer implements RecordConsumer {
         final Deque<ReadEvent> events = new ArrayDeque<>();
         final List<Outcome> outcomes = new ArrayList<>();
         Runnable onAcknowledge = () -> {};
         boolean saves = true;
         int flushes;
-        private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        boolean isConnected = true;
 
         @Override
         public boolean hasNext() {
-            done.join();
+
             return isReady();
         }
 
         @Override
         public ReadEvent next() {
-            done = new CompletableFuture<>();
+            isConnected = true;
             return events.remove();
         }
 
@@ -203,9 +209,11 @@ class RecordHandlerTest {
         public void acknowledge(ReadEvent event, Outcome outcome) {
             outcomes.add(outcome);
             onAcknowledge.run();
-            if (outcome.kind() != Outcome.Kind.RETRYING) {
-                done.complete(null);
-            }
+        }
+
+        @Override
+        public boolean isConnected() {
+            return isConnected;
         }
 
         @Override
@@ -220,8 +228,6 @@ class RecordHandlerTest {
         }
 
         @Override
-        public void close() {
-            done.complete(null);
-        }
+        public void close() {}
     }
 }
