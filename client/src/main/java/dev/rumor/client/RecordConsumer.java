@@ -29,7 +29,8 @@ import org.jspecify.annotations.NullMarked;
 public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
 
     /// Waits for the next event, and returns false when this object was closed. After a lost connection, it waits for
-    /// the daemon, and repeats the events whose acknowledgement has not arrived there.
+    /// the daemon, and repeats the events whose acknowledgement has not arrived there. If the daemon does not have
+    /// the consumer any more by then, this object creates it again at its own position.
     ///
     /// @throws RumorException with [ErrorCode#CONDITION_FAILED] if a newer connection has taken over, or if the
     ///     consumer was removed
@@ -52,7 +53,7 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
     /// @throws IllegalStateException if an earlier event is not acknowledged
     void acknowledge(ReadEvent event, Outcome outcome);
 
-    /// Waits for the daemon. Returns false if a crash or a lost connection can still repeat acknowledged events.
+    /// Waits for the daemon, and returns whether it has saved all acknowledgements of the current connection.
     boolean flush();
 
     /// Returns false when an acknowledgement or a [#flush] has found the connection lost or replaced. Stop repeating
