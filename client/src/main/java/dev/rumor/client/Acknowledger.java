@@ -25,14 +25,39 @@ public final class Acknowledger {
         CompletableFuture<Boolean> send(List<ConsumerAck> batch, boolean awaitsSave);
     }
 
+    /// Consecutive records with the same outcome.
+    private static final class Unsent {
+
+        private final RecordId first;
+        private final Outcome outcome;
+        private long last;
+
+        Unsent(RecordId first, long last, Outcome outcome) {
+            this.first = first;
+            this.last = last;
+            this.outcome = outcome;
+        }
+
+        boolean isContinuedBy(RecordId id, Outcome next) {
+            return last + 1 == id.number()
+                    && (outcome == next || outcome.equals(next))
+                    && first.origin().equals(id.origin());
+        }
+
+        ConsumerAck toAck() {
+            return new ConsumerAck(new RecordRange(first, last), outcome);
+        }
+    }
+
     /// A single acknowledgement leaves at once. Without this pause, those of a flood would cost as much as the records.
     private static final long PAUSE_MILLIS = 2;
 
     private final Sender sender;
     private final Executor afterPause;
     private final Runnable interrupt;
-    private final Deque<RecordRange> unacknowledged = new ArrayDeque<>();
-    private final Deque<ConsumerAck> unsent = new ArrayDeque<>();
+    /// The first id of each event. Another connection delivers an equal id as another object.
+    private final Deque<RecordId> unacknowledged = new ArrayDeque<>();
+    private final Deque<Unsent> unsent = new ArrayDeque<>();
 
     /// Null unless a thread waits for the unsent acknowledgements.
     private @Nullable CompletableFuture<Boolean> flush;
@@ -50,53 +75,44 @@ public final class Acknowledger {
 
     /// Call this before the application gets the event.
     public synchronized ReadEvent delivered(ReadEvent event) {
-        unacknowledged.add(range(event));
+        unacknowledged.add(firstId(event));
         return event;
     }
 
-    private static RecordRange range(ReadEvent event) {
-        if (event instanceof ReadEvent.Received received) {
-            RecordId id = received.record().id();
-            return new RecordRange(id, id.number());
-        }
-        return ((ReadEvent.Gap) event).records();
+    private static RecordId firstId(ReadEvent event) {
+        return event instanceof ReadEvent.Gap gap
+                ? gap.records().first()
+                : ((ReadEvent.Received) event).record().id();
     }
 
     /// Ignores an event that is acknowledged already, or that an earlier connection has delivered.
     public void acknowledge(ReadEvent event, Outcome outcome) {
-        RecordRange records = range(Arguments.required(event, "event"));
-        if (add(records, Arguments.required(outcome, "outcome"))) {
+        RecordId first = firstId(Arguments.required(event, "event"));
+        long last = event instanceof ReadEvent.Gap gap ? gap.records().last() : first.number();
+        if (add(first, last, Arguments.required(outcome, "outcome"))) {
             sendNext();
         }
     }
 
     /// Returns whether the caller has to start sending.
-    private synchronized boolean add(RecordRange records, Outcome outcome) {
-        RecordRange first = unacknowledged.peek();
-        if (!records.equals(first)) {
-            // An earlier connection can have delivered an equal id, but not the same object.
-            if (first != null && unacknowledged.stream().anyMatch(each -> each.first() == records.first())) {
-                throw new IllegalStateException("acknowledge " + first.first() + " before " + records.first());
+    private synchronized boolean add(RecordId id, long last, Outcome outcome) {
+        RecordId expected = unacknowledged.peek();
+        if (id != expected) {
+            if (unacknowledged.stream().anyMatch(each -> each == id)) {
+                throw new IllegalStateException("acknowledge " + expected + " before " + id);
             }
             return false;
         }
         if (outcome.kind() != Outcome.Kind.RETRYING) {
             unacknowledged.remove();
         }
-        ConsumerAck last = unsent.peekLast();
-        if (last != null && continues(last, records, outcome)) {
-            unsent.removeLast();
-            unsent.add(new ConsumerAck(new RecordRange(last.records().first(), records.last()), outcome));
+        Unsent previous = unsent.peekLast();
+        if (previous != null && previous.isContinuedBy(id, outcome)) {
+            previous.last = last;
         } else {
-            unsent.add(new ConsumerAck(records, outcome));
+            unsent.add(new Unsent(id, last, outcome));
         }
         return startSending();
-    }
-
-    private static boolean continues(ConsumerAck last, RecordRange records, Outcome outcome) {
-        return last.records().last() + 1 == records.first().number()
-                && last.outcome().equals(outcome)
-                && last.records().first().origin().equals(records.first().origin());
     }
 
     private boolean startSending() {
@@ -132,7 +148,7 @@ public final class Acknowledger {
                 return;
             }
             while (!unsent.isEmpty() && batch.size() < ConsumerAck.MAX_PER_REQUEST) {
-                batch.add(unsent.remove());
+                batch.add(unsent.remove().toAck());
             }
             waiting = unsent.isEmpty() ? flush : null;
             flush = unsent.isEmpty() ? null : flush;
@@ -173,10 +189,10 @@ public final class Acknowledger {
     /// @param cursor the cursor after all delivered events
     public synchronized String rewind(String cursor) {
         CursorTracker position = new CursorTracker(cursor);
-        unacknowledged.descendingIterator().forEachRemaining(each -> {
-            RecordId first = each.first();
-            position.update(CursorTracker.STEP + new RecordId(first.origin(), first.number() - 1));
-        });
+        unacknowledged
+                .descendingIterator()
+                .forEachRemaining(
+                        each -> position.update(CursorTracker.STEP + new RecordId(each.origin(), each.number() - 1)));
         return position.cursor();
     }
 }

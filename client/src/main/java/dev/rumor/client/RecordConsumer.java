@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 /// }
 /// ```
 ///
-/// Read on one thread. Any thread can acknowledge, flush and close. The daemon pauses while 16,384 records are not
+/// Read on one thread. Any thread can acknowledge, flush and close. The daemon pauses while 65,536 records are not
 /// acknowledged.
 @NullMarked
 public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
@@ -48,7 +48,7 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
         acknowledge(event, Outcome.HANDLED);
     }
 
-    /// Does not wait: the daemon gets the acknowledgements in batches.
+    /// Does not wait: the daemon gets the acknowledgements in batches. Pass the object that [#next] has returned.
     ///
     /// @throws IllegalStateException if an earlier event is not acknowledged
     void acknowledge(ReadEvent event, Outcome outcome);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerFeed implements ConsumerStream {
 
     /// The feed pauses at this number, so the last batch before the pause can exceed it.
-    static final int MAX_UNACKNOWLEDGED = 16_384;
+    static final int MAX_UNACKNOWLEDGED = 65_536;
 
     private final NodeLoop node;
     private final LogReader reader;

@@ -13,8 +13,9 @@
 /// | `ClusterConsumers`, `HandlingWait` | ask the members |
 /// | `ConsumerAnswers` | answers them |
 ///
-/// All methods run on the event loop, unless they say otherwise. This package is internal and can change in any
-/// release.
+/// All methods run on the event loop, unless they say otherwise.
+///
+/// This package is internal and can change in any release.
 @NullMarked
 package dev.rumor.consumers;
 

@@ -86,16 +86,17 @@ class ConsumersTest {
     void moreRecordsThanItsWindowArriveInOrderAmongWritesOfKeys(boolean isRemote) throws IOException {
         Rumor node = nodes.start("n1");
         consume(node, PURGE, isRemote).close();
-        for (int k = 0; k < 40_000; k++) {
+        int count = 100_000;
+        for (int k = 0; k < count; k++) {
             node.broadcast("cache.pages", String.valueOf(k).getBytes(UTF_8));
             if (k % 500 == 0) {
                 node.set("key", new byte[1]);
             }
         }
-        await().until(() -> status(node).lag().orElseThrow() == 40_000);
+        await().until(() -> status(node).lag().orElseThrow() == count);
 
         try (RecordConsumer purge = consume(node, PURGE, isRemote)) {
-            for (int k = 0; k < 40_000; k++) {
+            for (int k = 0; k < count; k++) {
                 ReadEvent event = purge.next();
                 assertThat(text(event)).isEqualTo(String.valueOf(k));
                 purge.acknowledge(event);
