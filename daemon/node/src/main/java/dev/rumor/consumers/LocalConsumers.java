@@ -193,7 +193,7 @@ public final class LocalConsumers implements LogHolder {
         var entry = new ConsumerEntry(
                 ThreadLocalRandom.current().nextLong(), client, options.topics(), options.expiry(), now, readsEarlier);
         // A cursor can be ahead of this node. The consumer never gets the records in between.
-        Map<Origin, Long> began = context.subscriptions().now();
+        Map<Origin, Long> began = context.subscriptions().old().ends();
         start.position().forEach((origin, number) -> began.merge(origin, number, Math::max));
         var progress = new SavedProgress(start.position(), began, Map.of(), start.missing(), List.of());
         return new SavedConsumer(options.name(), entry, progress, Optional.empty(), now, 0);

@@ -29,7 +29,7 @@ record KeysFeature(FeatureHost host, KeyValues keys, OwnLineage lineage) impleme
     @Override
     public void start() {
         host.node().knownMembers().ifPresent(lineage::start);
-        host.subscriptions().setEarlierRecords(this::earlierRecords);
+        host.subscriptions().old().setElsewhere(this::earlierRecords);
     }
 
     /// The vector of a peer that is new itself says nothing about the cluster, so the node then waits for the keys. A

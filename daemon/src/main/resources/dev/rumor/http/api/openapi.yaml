@@ -718,7 +718,7 @@ paths:
       summary: Create or continue a consumer of this node, and follow its records.
       description: |
         The response has a JSON line for each record and each gap that the consumer has not acknowledged, and an empty
-        line every two seconds while it is idle. It pauses at about 16,384 unacknowledged records. If the node ends the
+        line every two seconds while it is idle. It pauses at about 65,536 unacknowledged records. If the node ends the
         response, the last line has `error` and `code`. With `condition_failed`, a newer request has taken over or the
         consumer was removed, so do not connect again. A lost connection or a change of rights has no such line.
 

@@ -5,7 +5,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.map.RetiredOrigins;
@@ -65,12 +64,8 @@ public final class Subscriptions {
     private RetiredOrigins lastRetired = RetiredOrigins.NONE;
     private BooleanSupplier isMapCurrent = () -> false;
 
-    private Supplier<Optional<Map<Origin, Long>>> earlierRecords = () -> Optional.of(Map.of());
-
-    /// Null if there is none.
-    private LogHolder holder;
-
-    private boolean isAgeTurn;
+    private final OldRecords old = new OldRecords(logs);
+    private final HeldRecords held = new HeldRecords();
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
@@ -91,30 +86,17 @@ public final class Subscriptions {
         isMapCurrent = isCurrent;
     }
 
-    /// @param source returns the last record of each origin that is known to exist elsewhere. The result is empty while
-    ///     a new node has not met its cluster
-    public void setEarlierRecords(Supplier<Optional<Map<Origin, Long>>> source) {
-        earlierRecords = source;
+    public OldRecords old() {
+        return old;
     }
 
-    public void setHolder(LogHolder newHolder) {
-        holder = newHolder;
+    public void setHolder(LogHolder holder) {
+        held.setHolder(holder);
     }
 
     /// Whether a reader with this start would take the old records of the cluster for new ones.
     public boolean lacksNow(String from) {
-        return from.equals(FROM_NOW) && earlierRecords.get().isEmpty();
-    }
-
-    /// For each origin, the last record that is not new.
-    public Map<Origin, Long> now() {
-        Map<Origin, Long> numbers = logs.newest();
-        earlierRecords.get().orElse(Map.of()).forEach((origin, number) -> {
-            if (number > logs.last(origin) && !logs.isGone(origin, number)) {
-                numbers.put(origin, number);
-            }
-        });
-        return numbers;
+        return from.equals(FROM_NOW) && !old.areKnown();
     }
 
     /// Also removes the origins of deleted lists from the readers, whose cursors would otherwise name them.
@@ -140,25 +122,8 @@ public final class Subscriptions {
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
             throws MalformedException {
         Predicate<String> topics = topic.map(only -> mayRead.and(only::equals)).orElse(mayRead);
-        RecordFilter filter = lacksNow(from) ? new RecordFilter(topics, new OldRuns()) : RecordFilter.of(topics);
+        RecordFilter filter = lacksNow(from) ? new RecordFilter(topics, old.decideLater()) : RecordFilter.of(topics);
         return open(position(from), filter, limit, follow);
-    }
-
-    /// For a reader from now that cannot wait until the node has met its cluster. The records that the cluster has at
-    /// that meeting are old, except those that were written after the reader had started.
-    private final class OldRuns implements Predicate<Run> {
-
-        private final long startMillis = System.currentTimeMillis();
-
-        /// Null until the meeting.
-        private Map<Origin, Long> atMeeting;
-
-        @Override
-        public boolean test(Run run) {
-            atMeeting = atMeeting == null && !lacksNow(FROM_NOW) ? now() : atMeeting;
-            return RecordFilter.isBefore(run, startMillis)
-                    && (atMeeting == null || run.end().number() <= atMeeting.getOrDefault(run.origin(), 0L));
-        }
     }
 
     private ReaderPosition position(String from) throws MalformedException {
@@ -167,7 +132,7 @@ public final class Subscriptions {
         }
         return switch (from) {
             case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
-            case FROM_NOW -> new ReaderPosition(withClosedLogs(now()), false);
+            case FROM_NOW -> new ReaderPosition(withClosedLogs(old.ends()), false);
             default -> decode(from);
         };
     }
@@ -336,33 +301,9 @@ public final class Subscriptions {
         }
     }
 
-    /// Keeps the records that consumers, and subscribers in this process, have not passed yet, until the log is almost
-    /// full.
+    /// Keeps the records that consumers and the subscribers in this process still need; see [HeldRecords].
     public Effect.Trim limit(Effect.Trim trim, ProtocolNode node) {
-        Effect.Trim read = trim.limitedTo(this::lastReadInProcess);
-        Effect.Trim released = holder == null ? read : keepHeld(read);
-        if (released.equals(trim)) {
-            return trim;
-        }
-        Settings.Retention limits = node.settings().retention();
-        long bytes = node.status().bytes();
-        if (bytes > limits.almostFullBytes()) {
-            return new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
-        }
-        // The limit of age also applies to held records. A trim has one list of records, so the limits take turns.
-        isAgeTurn = trim.maxAgeMillis() > 0 && !released.equals(read) && (!isAgeTurn || bytes <= limits.bytes());
-        return isAgeTurn ? new Effect.Trim(read.removable(), limits.almostFullBytes(), trim.maxAgeMillis()) : released;
-    }
-
-    /// A purge marks its records as expired.
-    private Effect.Trim keepHeld(Effect.Trim trim) {
-        List<Effect.Removable> released = trim.removable().stream()
-                .map(each -> each.isExpired()
-                        ? each
-                        : new Effect.Removable(
-                                each.origin(), Math.min(each.upTo(), holder.releasedUpTo(each.origin()))))
-                .toList();
-        return new Effect.Trim(released, trim.maxBytes(), trim.maxAgeMillis());
+        return held.limit(trim, trim.limitedTo(this::lastReadInProcess), node);
     }
 
     private long lastReadInProcess(Origin origin) {
@@ -375,9 +316,8 @@ public final class Subscriptions {
     public void recordsMoved(Effect.MoveRecords effect) {
         logs.moved(effect);
         readers.forEach(each -> each.move(effect.from(), effect.after().number(), effect.to()));
-        if (holder != null) {
-            holder.moved(effect.from(), effect.after().number(), effect.to());
-        }
+        held.holder()
+                .ifPresent(holder -> holder.moved(effect.from(), effect.after().number(), effect.to()));
     }
 
     public void logForgotten(Origin origin) {
@@ -386,9 +326,7 @@ public final class Subscriptions {
         Long end = readers.isEmpty() ? null : retired().ends().get(origin);
         boolean isRetired = end != null && logs.isClosed(origin, end);
         readers.forEach(each -> each.remove(origin, isRetired));
-        if (holder != null) {
-            holder.forgotten(origin, last);
-        }
+        held.holder().ifPresent(holder -> holder.forgotten(origin, last));
     }
 
     private void scheduleHeartbeat() {
