@@ -22,12 +22,10 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -397,30 +395,6 @@ class ConsumersTest {
 
             await().until(() -> handle(purge).equals("last"));
             assertThat(states(node, last)).containsExactly(State.HANDLED);
-        }
-    }
-
-    @Test
-    void aStoppedConsumerGetsTheRecordsOfMembersThatHaveLeft() throws IOException {
-        Rumor node = nodes.startDurable("n1", directory);
-        nodes.start("trimming", Map.of("seeds", TestNodes.address(node), "retain-for", "1s"));
-        node.consume(PURGE).close();
-        List<String> sent = new ArrayList<>();
-        for (int k = 0; k < 9; k++) {
-            try (Rumor writer = nodes.start("w" + k, node)) {
-                writer.broadcast("cache.pages", writer.name().getBytes(UTF_8), Wait.all(MINUTE))
-                        .join();
-                sent.add(writer.name());
-            }
-        }
-        await().until(() -> !node.host().api().keys().map().retiredOrigins().isEmpty());
-        // A member that has trimmed the log of a former member closes it.
-        await().until(() -> nodes.all().get(1).status().records() == 0);
-        send(node, "cache.pages", "last");
-
-        try (RecordConsumer purge = node.consume(PURGE)) {
-            assertThat(Stream.generate(() -> handle(purge)).takeWhile(text -> !text.equals("last")))
-                    .containsExactlyInAnyOrderElementsOf(sent);
         }
     }
 }

@@ -144,6 +144,24 @@ class LogReaderTest {
     }
 
     @Test
+    void aConsumerGetsTheRecordsOrTheGapOfAClosedLog() {
+        append("kept", 1);
+        retire("kept", "forgotten");
+        subscriptions.logs().entrySaved(new Removal(origin("kept"), Removal.Reason.LEFT, 1, 1));
+        subscriptions.logs().entrySaved(new Removal(origin("forgotten"), Removal.Reason.LEFT, 1, 1));
+        List<Read> read = new ArrayList<>();
+
+        collect(
+                subscriptions.follow(
+                        new ReaderStart(Map.of(), Map.of(origin("forgotten"), 1L)), RecordFilter.of(any -> true)),
+                read,
+                new AtomicBoolean());
+        loop.runPendingTasks();
+
+        assertThat(read).extracting(Read::id).containsExactlyInAnyOrder("kept/1", "forgotten/1..1");
+    }
+
+    @Test
     void aCursorWithAnUnknownListOfRemovedOriginsIsRefusedAfterAWait() {
         String cursor = subscriptions.cursorCodec().encode(Map.of(new Origin("_.r.1.1.1", 0), 0L));
         AtomicBoolean hasWaited = new AtomicBoolean();
