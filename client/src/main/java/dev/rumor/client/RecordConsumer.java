@@ -56,8 +56,10 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
     /// Waits for the daemon, and returns whether it has saved all acknowledgements of the current connection.
     boolean flush();
 
-    /// Returns false when an acknowledgement or a [#flush] has found the connection lost or replaced. Stop repeating
-    /// the current event then, and call [#hasNext].
+    /// Returns false when an acknowledgement or a [#flush] has found the connection lost. Stop repeating the current
+    /// event then, and call [#hasNext].
+    ///
+    /// @throws RumorException as [#hasNext], if they have found the consumer taken over or removed
     boolean isConnected();
 
     /// See [Subscription#onContactChange].

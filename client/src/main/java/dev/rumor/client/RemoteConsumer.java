@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// A consumer of a daemon. It reads on one connection, and acknowledges on another one, so that unread records cannot
 /// delay an acknowledgement.
@@ -83,10 +84,15 @@ final class RemoteConsumer implements RecordConsumer {
     /// The remaining events of a failed link are dropped, because the daemon would not learn of their outcome.
     private static void checkAcknowledgements(Link link) {
         Throwable failure = link.acknowledger.failure();
+        throwIfEnded(failure);
+        if (failure != null) {
+            throw RumorException.refused(ErrorCode.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()), 0, true);
+        }
+    }
+
+    private static void throwIfEnded(@Nullable Throwable failure) {
         if (failure instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED) {
             throw known;
-        } else if (failure != null) {
-            throw RumorException.refused(ErrorCode.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()), 0, true);
         }
     }
 
@@ -111,12 +117,15 @@ final class RemoteConsumer implements RecordConsumer {
 
     @Override
     public boolean isReady() {
-        return isConnected() && reconnector.current().reader.isReady();
+        Link link = reconnector.current();
+        return !reconnector.isClosed() && link.acknowledger.failure() == null && link.reader.isReady();
     }
 
     @Override
     public boolean isConnected() {
-        return !reconnector.isClosed() && reconnector.current().acknowledger.failure() == null;
+        Throwable failure = reconnector.current().acknowledger.failure();
+        throwIfEnded(failure);
+        return failure == null && !reconnector.isClosed();
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.rumor.commands.RunningCommand.Result;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,6 +197,25 @@ class ConsumerCommandsTest {
                 .isEqualTo("x\n");
         assertThat(older.result().err()).contains("newer connection");
         assertThat(older.result().code()).isEqualTo(1);
+    }
+
+    @Test
+    void aTakeOverStopsARunningCommand(@TempDir Path files) throws IOException {
+        create(n1, "busy");
+        Path script = Files.writeString(
+                files.resolve("hang"), "#!/bin/sh\necho $$ >\"$0.new\"; mv \"$0.new\" \"$0.pid\"; exec sleep 600\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        RunningCommand older = start(n1, "tail --consumer busy --topic busy --exec " + script);
+        broadcast("busy", "x");
+        await().until(() -> Files.exists(files.resolve("hang.pid")));
+        long pid = Long.parseLong(Files.readString(files.resolve("hang.pid")).strip());
+
+        assertThat(run(n1, "tail --consumer busy --topic busy --limit 1").out()).isEqualTo("x\n");
+
+        assertThat(older.result().err()).contains("newer connection");
+        assertThat(older.result().code()).isEqualTo(1);
+        await().until(() ->
+                ProcessHandle.of(pid).flatMap(each -> each.info().command()).isEmpty());
     }
 
     @Test

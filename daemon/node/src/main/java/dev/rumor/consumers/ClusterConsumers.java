@@ -193,12 +193,15 @@ public final class ClusterConsumers {
         ask(known, known.stream().map(each -> each.entry().id()).toList(), answers -> {
             List<String> silent =
                     hosts.stream().filter(each -> !answers.containsKey(each)).toList();
+            List<String> removed = hosts.stream().filter(answers::containsKey).toList();
             if (silent.isEmpty()) {
                 done.succeeded(hosts);
             } else {
                 done.failed(new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN,
-                        "the consumer '" + name + "' can remain on " + ReaderText.abridge(silent)
+                        "the consumer '" + name + "' "
+                                + (removed.isEmpty() ? "" : "was removed on " + ReaderText.abridge(removed) + ", but ")
+                                + "can remain on " + ReaderText.abridge(silent)
                                 + ": a host removes its consumers itself, so it must be present"
                                 + " and have a working disk; try again, or evict a lost member"));
             }

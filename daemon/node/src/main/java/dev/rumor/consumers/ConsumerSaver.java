@@ -20,6 +20,9 @@ final class ConsumerSaver {
     /// The result of the write that follows the running one; null if none is needed.
     private @Nullable CompletableFuture<String> next;
 
+    /// Whether the file is known to have the content [#saved].
+    private boolean isOnDisk;
+
     private boolean isWriting;
     private boolean isScheduled;
     private boolean isClosed;
@@ -72,22 +75,31 @@ final class ConsumerSaver {
     private void writeNext() {
         CompletableFuture<String> result = next;
         next = null;
-        isWriting = result != null && !isClosed;
-        if (result != null && isClosed) {
-            result.complete("the consumer is closed");
-        } else if (result != null) {
-            SavedConsumer written = state.get();
-            files.save(written)
+        isWriting = false;
+        if (result == null) {
+            return;
+        }
+        SavedConsumer current = state.get();
+        if (isClosed || isOnDisk && current.equals(saved)) {
+            result.complete(isClosed ? "the consumer is closed" : "");
+        } else {
+            isWriting = true;
+            files.save(current)
                     .thenAccept(problem -> node.tryPost(() -> {
-                        if (problem.isEmpty()) {
-                            saved = written;
-                        } else {
-                            saveAfter(5_000);
-                        }
-                        writeNext();
+                        written(current, problem);
                         result.complete(problem);
                     }));
         }
+    }
+
+    private void written(SavedConsumer content, String problem) {
+        isOnDisk = problem.isEmpty();
+        if (isOnDisk) {
+            saved = content;
+        } else {
+            saveAfter(5_000);
+        }
+        writeNext();
     }
 
     /// No write begins afterwards, so a deletion of the file is final.

@@ -7,6 +7,7 @@ import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
@@ -241,9 +242,9 @@ final class LocalConsumer {
         String text = ack.outcome().text();
         isFailing = kind == Outcome.Kind.FAILED || kind == Outcome.Kind.RETRYING;
         if (isFailing) {
-            lastFailure = Optional.of(
-                    new ConsumerStatus.LastFailure(ApiMapper.id(origin, last), text, Instant.ofEpochMilli(now())));
+            noteFailure(ack, text);
         }
+        long gaps = progress.gapCount();
         if (kind != Outcome.Kind.RETRYING) {
             progressMillis = now();
             progress.acknowledge(
@@ -252,12 +253,20 @@ final class LocalConsumer {
                     kind == Outcome.Kind.HANDLED ? State.HANDLED : isFailing ? State.FAILED : State.SKIPPED,
                     text);
         }
+        if (progress.gapCount() > gaps && !isFailing) {
+            noteFailure(ack, "records were lost in a gap");
+        }
         if (kind == Outcome.Kind.HANDLED && !text.isEmpty()) {
             replies.add(new Reply(origin, first, last, text, now()));
             if (replies.size() > MAX_REPLIES) {
                 replies.remove();
             }
         }
+    }
+
+    private void noteFailure(ConsumerAck ack, String reason) {
+        RecordId id = new RecordId(ack.records().first().origin(), ack.records().last());
+        lastFailure = Optional.of(new ConsumerStatus.LastFailure(id, reason, Instant.ofEpochMilli(now())));
     }
 
     private static Origin origin(RecordRange records) {
@@ -348,7 +357,7 @@ final class LocalConsumer {
     private static String describe(SavedProgress.Unhandled result) {
         return switch (result.state()) {
             case LOST -> "lost: the record was deleted before the consumer got it";
-            case UNKNOWN -> "unknown: the result is not kept any more";
+            case UNKNOWN -> "unknown: its topics have changed, or the result is too old";
             default -> withReason(result.state().label(), result.reason());
         };
     }

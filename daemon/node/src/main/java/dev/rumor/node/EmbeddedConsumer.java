@@ -131,12 +131,16 @@ final class EmbeddedConsumer implements RecordConsumer {
 
     @Override
     public boolean isReady() {
-        return isConnected() && events.hasNext();
+        return !isClosed && link.acknowledger.failure() == null && events.hasNext();
     }
 
     @Override
     public boolean isConnected() {
-        return !isClosed && link.acknowledger.failure() == null;
+        Throwable failure = link.acknowledger.failure();
+        if (failure instanceof NodeException known && known.code() == ErrorCode.CONDITION_FAILED) {
+            throw Rumor.translate(known);
+        }
+        return failure == null && !isClosed;
     }
 
     @Override

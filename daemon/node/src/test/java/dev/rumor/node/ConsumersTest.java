@@ -335,6 +335,7 @@ class ConsumersTest {
         try (RecordConsumer purge = node.consume(PURGE)) {
             assertThat(List.of(handle(purge), handle(purge))).containsExactly("gap", "later");
             assertThat(states(node, later)).containsExactly(State.HANDLED);
+            assertThat(status(node).lastFailure().orElseThrow().reason()).isEqualTo("records were lost in a gap");
         }
     }
 

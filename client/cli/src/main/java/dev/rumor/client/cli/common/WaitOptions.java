@@ -60,6 +60,11 @@ public final class WaitOptions {
             }
             throw new ParameterException(spec.commandLine(), "--wait handled applies only to broadcast");
         }
+        if (allowsHandled && !quorum.matches("local|majority|all|[0-9]{1,9}")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--wait: '" + quorum + "' is not valid: use local, majority, all, handled or a number of members");
+        }
         Wait wait;
         try {
             wait = Wait.parse(quorum, within == null ? DEFAULT_TIMEOUT : within);

@@ -83,7 +83,7 @@ public record ChangeCommand(
     /// Returns the reason of a failure.
     private Optional<String> await(GuardedProcess process, Consumer<String> log, String setting)
             throws InterruptedException {
-        if (!process.await(firstWarning, timeout, "changes", log)) {
+        if (!process.await(firstWarning, timeout, "changes", log, () -> {})) {
             String time = Quantity.format(Objects.requireNonNull(timeout));
             return Optional.of("the command did not end within " + time + " (" + setting + ")");
         }

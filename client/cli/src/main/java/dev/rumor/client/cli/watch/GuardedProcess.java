@@ -135,13 +135,15 @@ final class GuardedProcess implements AutoCloseable {
     /// @param firstWarning the running time at the first warning; each further warning follows at twice the time
     /// @param timeout null if the command may run forever
     /// @param waiting the things that wait for the command, for warnings
-    boolean await(Duration firstWarning, @Nullable Duration timeout, String waiting, Consumer<String> log)
+    /// @param check runs each second; its exception ends the wait
+    boolean await(
+            Duration firstWarning, @Nullable Duration timeout, String waiting, Consumer<String> log, Runnable check)
             throws InterruptedException {
         Duration waited = Duration.ZERO;
         while (true) {
             Duration warning = waited.isZero() ? firstWarning : waited.multipliedBy(2);
             Duration until = timeout != null && timeout.compareTo(warning) < 0 ? timeout : warning;
-            if (command.waitFor(until.minus(waited).toNanos(), TimeUnit.NANOSECONDS)) {
+            if (waitFor(until.minus(waited), check)) {
                 return true;
             } else if (until.equals(timeout)) {
                 return false;
@@ -151,6 +153,17 @@ final class GuardedProcess implements AutoCloseable {
                     + " wait for it; "
                     + (timeout == null ? "--exec-timeout sets a limit" : "its limit is " + Quantity.format(timeout)));
         }
+    }
+
+    private boolean waitFor(Duration time, Runnable check) throws InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
+        while (!command.waitFor(Math.min(end - System.nanoTime(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS)) {
+            if (end - System.nanoTime() <= 0) {
+                return false;
+            }
+            check.run();
+        }
+        return true;
     }
 
     int exitCode() {

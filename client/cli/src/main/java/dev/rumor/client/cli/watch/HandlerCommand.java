@@ -32,7 +32,10 @@ final class HandlerCommand {
     }
 
     /// Returns a success or [Outcome#retrying]. The result has no meaning if [#isStopped] is true afterwards.
-    Outcome run(String text, ReadEvent event, long attempt, Consumer<String> log) throws InterruptedException {
+    ///
+    /// @param check runs each second; its exception stops the command
+    Outcome run(String text, ReadEvent event, long attempt, Consumer<String> log, Runnable check)
+            throws InterruptedException {
         boolean isRecord = event instanceof ReadEvent.Received;
         byte[] input = isRecord ? ((ReadEvent.Received) event).record().payload() : new byte[0];
         CommandReply reply = isRecord && handler.replies() ? new CommandReply() : null;
@@ -43,7 +46,7 @@ final class HandlerCommand {
                 return Outcome.retrying("stopped");
             }
             Duration timeout = handler.timeout().orElse(null);
-            if (!process.await(ChangeCommand.FIRST_WARNING, timeout, "records", log)) {
+            if (!process.await(ChangeCommand.FIRST_WARNING, timeout, "records", log, check)) {
                 return Outcome.retrying(
                         "no end within " + Quantity.format(handler.timeout().orElseThrow()));
             } else if (process.exitCode() == 0) {

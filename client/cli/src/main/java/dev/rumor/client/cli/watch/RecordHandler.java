@@ -72,14 +72,14 @@ public final class RecordHandler {
             text = handler.gapCommand();
         }
         if (text.isEmpty()) {
-            consumer.acknowledge(event);
+            consumer.acknowledge(event, Outcome.failed("records were lost in a gap"));
             return true;
         }
         RecordId id = Handler.firstId(event);
         attempts = id.equals(attempted) ? attempts : 0;
         attempted = id;
         while (!skip(consumer, event)) {
-            Outcome outcome = attempt(text.get(), event);
+            Outcome outcome = attempt(text.get(), event, consumer);
             if (command.isStopped()) {
                 return false;
             }
@@ -105,8 +105,10 @@ public final class RecordHandler {
         return reason.isPresent();
     }
 
-    private Outcome attempt(String text, ReadEvent event) throws InterruptedException {
-        Outcome outcome = command.run(text, event, ++attempts, message -> log(event, message));
+    /// A take-over or a removal stops the command. A lost connection does not, because the daemon may only restart.
+    private Outcome attempt(String text, ReadEvent event, RecordConsumer consumer) throws InterruptedException {
+        Outcome outcome =
+                command.run(text, event, ++attempts, message -> log(event, message), () -> keepsConnection(consumer));
         boolean isLast = handler.maxAttempts() > 0 && attempts >= handler.maxAttempts();
         return isLast && outcome.kind() == Outcome.Kind.RETRYING ? Outcome.failed(outcome.text()) : outcome;
     }

@@ -43,7 +43,7 @@ class CommandLineSetupTest {
                 "broadcast --topik t x       | broadcast has no option --topik: did you mean --topic?",
                 "broadcast x --file f        | TEXT and --file cannot be combined",
                 "broadcast --wait none x     | --wait: 'none' is not valid: "
-                        + "use local, majority, all or a number of members",
+                        + "use local, majority, all, handled or a number of members",
                 "broadcast --wait 0 x        | --wait: the number of members must be 1 to 65536, not 0",
                 "broadcast --within 5 x      | --within: '5' is not a duration "
                         + "from 1ms to 24h: use a number with ms, s, m or h, as in 500ms",

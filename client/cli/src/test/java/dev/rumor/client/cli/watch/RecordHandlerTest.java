@@ -115,7 +115,8 @@ class RecordHandlerTest {
         assertThat(home.resolve("record")).doesNotExist();
         assertThat(home.resolve("gap")).hasContent(ID + "..000000000005 []");
         assertThat(consumer.outcomes)
-                .containsExactly(Outcome.HANDLED, Outcome.retrying("exit code 1"), Outcome.HANDLED);
+                .containsExactly(
+                        Outcome.failed("records were lost in a gap"), Outcome.retrying("exit code 1"), Outcome.HANDLED);
     }
 
     @Test
