@@ -43,9 +43,9 @@ final class ConsumerSaver {
         return saved.entry();
     }
 
-    /// Collects the changes of a quarter of a second in one write.
+    /// Collects the changes of a second in one write, because its syncs compete with those of the log.
     void saveSoon() {
-        saveAfter(250);
+        saveAfter(1_000);
     }
 
     private void saveAfter(long millis) {
