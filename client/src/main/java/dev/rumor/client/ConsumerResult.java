@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// What one consumer has done with one record.
+/// The result of one consumer for one record.
 ///
 /// @param description the state for people, such as `failing: exit code 1` or `stopped for 2 h`
 /// @param reply empty if the consumer gave none, if its daemon has dropped it, or if the client may not read the topic

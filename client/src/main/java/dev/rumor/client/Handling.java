@@ -3,7 +3,7 @@ package dev.rumor.client;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// What the consumers of its topic have done with a record.
+/// The results of all consumers for one record.
 ///
 /// @param consumers sorted by host and name
 @NullMarked

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// What a [RecordConsumer] has done with a record.
+/// The result that a [RecordConsumer] reports for a record.
 ///
 /// @param text with [Kind#HANDLED], the reply, which may be empty. Otherwise the reason, of which 200 characters are
 ///     kept

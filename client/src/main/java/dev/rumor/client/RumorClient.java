@@ -366,7 +366,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 new RecordId(reply.getOrigin(), reply.getFirst()), ConsumerMessages.fromProtobuf(reply.getHandling()));
     }
 
-    /// Asks the members what their consumers have done with a record. Consumers that began later are left out.
+    /// Asks the members for the results of a record. Consumers that began later are left out.
     ///
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this broadcast
     public Handling handling(RecordId id) {

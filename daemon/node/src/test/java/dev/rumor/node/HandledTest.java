@@ -47,7 +47,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the other members learn about consumers.
+/// The states and results of consumers, as other members see them.
 class HandledTest {
 
     private static final ConsumerOptions PURGE = ConsumerOptions.of("purge", "cache.*");

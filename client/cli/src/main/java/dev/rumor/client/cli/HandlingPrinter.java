@@ -7,7 +7,7 @@ import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.Quantity;
 import org.jspecify.annotations.NullMarked;
 
-/// Prints what the consumers have done with a record.
+/// Prints the results of the consumers for one record.
 @NullMarked
 final class HandlingPrinter {
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// What all members know of a consumer; see `ConsumerValue` in consumers.proto.
+/// The replicated description of a consumer; see `ConsumerValue` in consumers.proto.
 @NullMarked
 public record ConsumerEntry(
         long id,

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What the test has sent, and what its handlers have seen. Any thread can add to it. All times are values of [#now].
+/// The sent records and the events of the handlers. Any thread can add to it. All times are values of [#now].
 final class History {
 
     static final long NEVER = Long.MAX_VALUE;

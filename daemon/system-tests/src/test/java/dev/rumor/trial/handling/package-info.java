@@ -1,4 +1,4 @@
-/// Runs consumers on real daemons during faults, and compares what they get with what was sent.
+/// Runs consumers on real daemons during faults, and compares the received records with the sent ones.
 ///
 /// | Class | Purpose |
 /// |---|---|
@@ -6,6 +6,6 @@
 /// | `Steps` | the broadcasts, the faults and the recovery |
 /// | `Hosts` | the daemons and their links |
 /// | `Handler` | a program that reads one consumer |
-/// | `History` | what the test has sent, and what the handlers have seen |
+/// | `History` | the sent records and the events of the handlers |
 /// | `Model` | finds the violations in a history |
 package dev.rumor.trial.handling;
