@@ -43,6 +43,7 @@ public final class LocalUsers {
     private final PlannedJobs planned = new PlannedJobs();
     private final StagedReads staged;
     private final Supplier<List<CommandUse>> commands;
+    private volatile Supplier<List<JobWatch>> stoppedJobs = List::of;
     private volatile Optional<UsageFile> file = Optional.empty();
     private volatile Optional<Future<?>> timer = Optional.empty();
 
@@ -50,6 +51,11 @@ public final class LocalUsers {
     public LocalUsers(Supplier<List<CommandUse>> commands, Runnable listener) {
         this.commands = commands;
         this.staged = new StagedReads(listener);
+    }
+
+    /// @param jobs the jobs of this member that are known but have no running watch; safe on any thread
+    public void setStoppedJobs(Supplier<List<JobWatch>> jobs) {
+        stoppedJobs = jobs;
     }
 
     /// Reads the file, so call this before the node starts.
