@@ -22,9 +22,18 @@ import org.jspecify.annotations.NullMarked;
 /// Prints how the files of a job would change. It never prints a decrypted value, or an installed file with secrets.
 ///
 /// @param undeployed see [Layers#merge]
+/// @param withholdsSecrets whether templates get only placeholders, also if they then fail
 @NullMarked
 record DryRun(
-        Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
+        Layers layers,
+        JobSources.State state,
+        Map<String, Map<String, byte[]>> undeployed,
+        Consumer<String> log,
+        boolean withholdsSecrets) {
+
+    DryRun(Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
+        this(layers, state, undeployed, log, false);
+    }
 
     void print(Output out) throws StepFailure {
         Job job = layers.job();
@@ -34,7 +43,7 @@ record DryRun(
         try {
             compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
         } catch (StepFailure masked) {
-            if (job.identity().filter(Files::isReadable).isEmpty()) {
+            if (withholdsSecrets || job.identity().filter(Files::isReadable).isEmpty()) {
                 throw masked;
             }
             try {
