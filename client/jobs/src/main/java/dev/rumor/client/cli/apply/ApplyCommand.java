@@ -59,12 +59,17 @@ public final class ApplyCommand implements Callable<Integer> {
     private String member = "";
     private boolean once;
     private boolean dryRun;
+    private boolean withholdsSecrets;
 
     public ApplyCommand(Stdio stdio) {
         this.stdio = stdio;
         spec = node.addTo(new CommandBuilder("apply", this, DESCRIPTION)
                 .flag("--once", "Apply the current state, and exit.", on -> once = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
+                .flag(
+                        "--withhold-secrets",
+                        "With --dry-run: decrypt nothing, so that an unreviewed template cannot reveal a secret.",
+                        on -> withholdsSecrets = on)
                 .option(with)
                 .option(
                         CommandBuilder.named(
@@ -89,6 +94,8 @@ public final class ApplyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
             throw usage("--with and --as need --dry-run");
+        } else if (!dryRun && withholdsSecrets) {
+            throw usage("--withhold-secrets needs --dry-run");
         } else if (!dryRun && node.namesSeveral()) {
             throw usage("a job has the name and the tags of its daemon, so name only one node");
         }
@@ -147,7 +154,8 @@ public final class ApplyCommand implements Callable<Integer> {
                                     layers,
                                     JobRun.read(layers, node, ClientIdentity.INSPECTING, "", log(job)),
                                     undeployed,
-                                    log(job))
+                                    log(job),
+                                    withholdsSecrets)
                             .print(stdio.out());
                     return true;
                 }))
