@@ -11,7 +11,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.signing.SignedSets;
+import dev.rumor.client.shared.SignedSets;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.RunningNode;
@@ -67,7 +67,8 @@ class SigningCommandsTest {
     void startNodes(@TempDir Path shared) throws IOException {
         credentials = shared;
         Files.writeString(shared.resolve("secret"), execute(0, "secret"));
-        for (String client : List.of("ops admin", "reader get~sets/", "writer set~sets/")) {
+        for (String client :
+                List.of("ops admin", "reader get~sets/", "writer set~sets/", "editor set~sets/~get~sets/")) {
             String token = execute(
                     0, "token --secret-file @secret --access-file @access --as " + client.replace(" ", " --allow "));
             Files.writeString(shared.resolve(client.split(" ")[0]), token);
@@ -112,11 +113,49 @@ class SigningCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"import", "deploy"})
-    void anOuterSetEndsTheSetsInsideIt(String command) {
+    void anOuterSetDropsTheKeysOfAnInnerSetOnlyWithPrune(String command) throws IOException {
         String outer = "sets/outer-" + command + "/";
+        String sign = command + " DIR --sign --prefix " + outer;
         run(0, "import DIR --sign --prefix " + outer + "inner/");
+        Files.createDirectory(directory.resolve("inner"));
+        write("inner/a", "1");
+        assertThat(run(1, sign))
+                .contains(
+                        "lacks the signed key '" + outer + "inner/b'", "the signed set " + outer + "inner/", "--prune");
+        assertThat(clients.getFirst().list(outer)).hasSize(3);
+        run(0, sign + " --prune");
+        assertThat(clients.getFirst().list(outer + "inner/"))
+                .extracting(KeyValue::key)
+                .containsExactly(outer + "inner/a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"import", "deploy"})
+    void anOuterSetEndsTheSetsThatItContains(String command) throws IOException {
+        String outer = "sets/whole-" + command + "/";
+        Files.createDirectory(directory.resolve("inner"));
+        write("inner/a", "1");
+        run(0, "import DIR/inner --sign --prefix " + outer + "inner/");
         run(0, command + " DIR --sign --prefix " + outer);
         assertThat(clients.getFirst().get(outer + "inner/.rumor-manifest")).isEmpty();
+    }
+
+    @Test
+    void aKeyFileSignsTheSameSetWithEachToken() throws IOException {
+        write(".key", execute(0, "token --signer"));
+        String key = execute(0, "token --public-key DIR/.key").strip();
+        assertThat(run(0, DEPLOY + " --sign-with DIR/.key")).contains("another key has signed P/", key);
+        assertThat(new String(
+                        clients.getFirst()
+                                .get(prefix + ".rumor-manifest")
+                                .orElseThrow()
+                                .value(),
+                        UTF_8))
+                .contains("\nsignature " + key + " ");
+        assertThat(as("editor", 0, IMPORT + " --sign --sign-with DIR/.key"))
+                .endsWith("rumor: imported 0 keys, 2 unchanged\n")
+                .doesNotContain("warning");
+        assertThat(run(1, IMPORT + " --sign-with DIR/.absent")).contains(".absent: it does not exist");
     }
 
     /// @param command `@` precedes a shared file, `P/` is the prefix, and `~` is a space within an argument

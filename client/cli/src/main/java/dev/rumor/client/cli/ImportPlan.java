@@ -91,7 +91,7 @@ final class ImportPlan {
             writes.remove(current.key());
             unchanged += isManifest ? 0 : 1;
             return;
-        } else if (isPermanent && wanted.valueBytes() == 0 && current.value().length > 0) {
+        } else if (isPermanent && !isManifest && wanted.valueBytes() == 0 && current.value().length > 0) {
             emptied++;
         }
         if (isPrinted) {

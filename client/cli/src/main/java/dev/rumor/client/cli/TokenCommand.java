@@ -11,6 +11,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.SignerFile;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.UserText;
@@ -53,6 +54,7 @@ final class TokenCommand implements Callable<Integer> {
     private Path accessFile;
     private Path renewed;
     private Path shown;
+    private boolean isSigner;
     private String secretFile;
     private String authorities;
     private String cluster;
@@ -91,11 +93,15 @@ final class TokenCommand implements Callable<Integer> {
                                         + "remains the same."),
                         UserText::path,
                         value -> renewed = value)
+                .flag(
+                        "--signer",
+                        "Print a new key for --sign-with instead. It gives no access to the cluster.",
+                        on -> isSigner = on)
                 .option(
                         named(
                                 "--public-key",
                                 "FILE",
-                                "Print only the public key of this token, for the signers of a job."),
+                                "Print only the public key of this signer or token, for the signers of a job."),
                         UserText::path,
                         value -> shown = value)
                 .spec();
@@ -104,7 +110,11 @@ final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (shown != null && (name != null || renewed != null || rights != null || accessFile != null)) {
+        boolean concernsToken = name != null || renewed != null || rights != null || accessFile != null;
+        if (isSigner) {
+            return printSigner(concernsToken || shown != null);
+        }
+        if (shown != null && concernsToken) {
             throw new ParameterException(
                     spec.commandLine(), "--public-key excludes --as, --renew, --allow and --access-file");
         }
@@ -114,7 +124,7 @@ final class TokenCommand implements Callable<Integer> {
         }
         try {
             if (shown != null) {
-                stdio.out().println(Encoding.text(Token.read(shown).key().publicKey()));
+                stdio.out().println(Encoding.text(SignerFile.read(shown).publicKey()));
                 stdio.out().flush();
             } else if (renewed == null) {
                 create();
@@ -125,6 +135,16 @@ final class TokenCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw RumorException.failed(e.getMessage());
         }
+    }
+
+    private int printSigner(boolean hasOtherOptions) {
+        if (hasOtherOptions) {
+            throw new ParameterException(
+                    spec.commandLine(), "--signer excludes --as, --renew, --public-key, --allow and --access-file");
+        }
+        stdio.out().println(SignerFile.generate().strip());
+        stdio.out().flush();
+        return ExitCode.DONE.number();
     }
 
     private Token.Trust trust(String defaultCluster) throws IOException {

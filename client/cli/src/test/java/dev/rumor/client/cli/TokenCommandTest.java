@@ -42,7 +42,24 @@ class TokenCommandTest {
     }
 
     @Test
+    void aSignerNeedsNoClusterAndSurvivesAnEditor() throws IOException {
+        String text = Cli.run("token", "--signer").out();
+        Path file = Files.writeString(directory.resolve("ci.key"), text);
+        String key = Cli.run("token", "--public-key=" + file).out();
+        assertThat(key).matches("[\\w-]{43}\n");
+        assertThat(text).doesNotContain(key.strip());
+
+        Files.writeString(file, "\uFEFF" + text.replace("\n", " # of CI\r\n"));
+        assertThat(Cli.run("token", "--public-key=" + file).out()).isEqualTo(key);
+        Files.writeString(file, text.substring(0, text.length() - 5));
+        assertThat(Cli.run("token", "--public-key=" + file).err()).contains("is incomplete", "rumor token --signer");
+        Files.writeString(file, key);
+        assertThat(Cli.run("token", "--public-key=" + file).err()).contains("the line 'key' is missing");
+    }
+
+    @Test
     void invalidOptionsAreExplained() {
+        assertThat(Cli.run("token", "--signer", "--as=web").err()).contains("--signer excludes --as");
         assertThat(Cli.run("token", "--as=web").err()).contains("use either --secret-file or --tls-ca");
         assertThat(Cli.run("token", "--as=web", "--allow=read").err()).contains("'read' needs a topic");
         assertThat(Cli.run("status", "--client-cert=x").err()).contains("all of --client-cert");

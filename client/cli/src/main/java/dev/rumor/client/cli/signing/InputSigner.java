@@ -8,6 +8,8 @@ import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.SigningKey;
+import dev.rumor.client.shared.Manifest;
+import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.Quantity;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Adds the manifest to the input of `import` or `deploy`. The keys of the cluster can cause a refusal, but are never
@@ -55,35 +58,37 @@ public final class InputSigner {
         StoredManifests stored = new StoredManifests(client);
         refuseInnerSet(stored);
         byte[] before = stored.value(manifestKey).map(KeyValue::value).orElse(new byte[0]);
-        Optional<SortedMap<String, String>> signed =
-                Manifest.read(manifestKey, before).map(Manifest::hashes);
-        if (signed.isPresent()) {
-            requireDeletions(signed.get().keySet(), keys, options.prunes());
-            if (options.needsTests()) {
-                requireChanges(signed.get(), hashes, stored);
-            }
+        Optional<Manifest> own = Manifest.read(manifestKey, before);
+        List<String> innerKeys = stored.keysBelow(prefix);
+        // Jobs follow the outermost manifest, so this one also replaces the sets of longer prefixes.
+        List<Manifest> replaced = Stream.concat(
+                        own.stream(), innerKeys.stream().flatMap(each -> stored.find(each).stream()))
+                .toList();
+        replaced.forEach(each -> requireDeletions(each, keys, options.prunes()));
+        Optional<SortedMap<String, String>> signed = own.map(Manifest::hashes);
+        if (signed.isPresent() && options.needsTests()) {
+            requireChanges(signed.get(), hashes, stored);
         }
         // The dry run of a pull request has another token than the deployment.
         boolean keepsSigner = options.isDryRun() && signed.equals(Optional.of(hashes));
         List<InputKey> all = new ArrayList<>(keys);
         all.add(InputKey.set(manifestKey, keepsSigner ? before : manifest, 0));
         // Otherwise, the deletion of this manifest would return jobs to an inner one.
-        stored.keysBelow(prefix).forEach(inner -> all.add(InputKey.delete(inner)));
+        innerKeys.forEach(inner -> all.add(InputKey.delete(inner)));
         if (!options.isDryRun()) {
-            warnOfNewSigner(before);
+            warnOfNewSigner(replaced);
         }
         return all;
     }
 
-    /// If no value changes, no job tests the new signature.
-    private void warnOfNewSigner(byte[] before) {
+    /// An import has no gate, and a job that is stopped tests nothing.
+    private void warnOfNewSigner(List<Manifest> replaced) {
         String signer = Encoding.text(key.publicKey());
-        if (Manifest.read(manifestKey, before)
+        replaced.stream()
                 .filter(old -> !old.signer().equals(signer))
-                .isPresent()) {
-            log.accept("warning: another token has signed " + prefix
-                    + " so far; jobs refuse the new set unless their signers include " + signer);
-        }
+                .findFirst()
+                .ifPresent(old -> log.accept("warning: another key has signed " + old.prefix()
+                        + " so far; jobs refuse the new set unless their signers include " + signer));
     }
 
     private static SortedMap<String, String> hashes(List<InputKey> keys) {
@@ -125,8 +130,8 @@ public final class InputSigner {
 
     /// Jobs remove the file of a key that leaves the manifest. Only a deletion shows this in the diff, gets a canary,
     /// and counts for the limit of `--prune`.
-    private void requireDeletions(Set<String> signed, List<InputKey> input, boolean prunes) {
-        Set<String> dropped = new TreeSet<>(signed);
+    private void requireDeletions(Manifest signed, List<InputKey> input, boolean prunes) {
+        Set<String> dropped = new TreeSet<>(signed.hashes().keySet());
         input.forEach(each -> dropped.remove(each.key()));
         for (String each : dropped) {
             boolean isSkipped = source.skipped().contains(each);
@@ -135,9 +140,16 @@ public final class InputSigner {
                         "the input lacks the signed key '" + each + "', so jobs would remove its file: "
                                 + (isSkipped
                                         ? "the command has skipped it, so complete the input or remove the skipped part"
-                                        : "pass the whole set, or add --prune"));
+                                        : adviceForDropped(signed)));
             }
         }
+    }
+
+    private String adviceForDropped(Manifest signed) {
+        return signed.prefix().equals(prefix)
+                ? "pass the whole set, or add --prune"
+                : "a signature of " + prefix + " replaces the signed set " + signed.prefix()
+                        + "; add its files to the input, sign another prefix, or delete them with --prune";
     }
 
     /// After an unsigned write, the manifest alone would change the files, on all hosts at once. This includes a

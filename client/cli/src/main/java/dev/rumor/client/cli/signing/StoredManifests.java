@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.text.ManifestKey;
 import java.time.Duration;
 import java.util.HashMap;

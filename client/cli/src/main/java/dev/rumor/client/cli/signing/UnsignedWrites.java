@@ -6,6 +6,8 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.shared.Manifest;
+import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
 import java.util.ArrayList;
 import java.util.Comparator;

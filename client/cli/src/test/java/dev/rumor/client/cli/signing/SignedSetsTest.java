@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.security.Token;
+import dev.rumor.client.shared.Manifest;
+import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.signing.SignedSets;
 import dev.rumor.client.cli.watch.KeyState;
+import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.rumor.client.cli.signing;
+package dev.rumor.client.shared;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -23,16 +23,16 @@ import org.jspecify.annotations.NullMarked;
 /// @param signer the public key
 /// @param hashes by full key
 @NullMarked
-record Manifest(String prefix, String signer, SortedMap<String, String> hashes) {
+public record Manifest(String prefix, String signer, SortedMap<String, String> hashes) {
 
     private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{64})  ([^\n]*)");
     private static final Pattern SIGNATURE = Pattern.compile("signature ([\\w-]{43}) ([\\w-]{86})\n");
 
-    static String hash(byte[] value) {
+    public static String hash(byte[] value) {
         return HexFormat.of().formatHex(Sha256.newDigest().digest(value));
     }
 
-    static byte[] sign(String prefix, SortedMap<String, String> hashes, SigningKey key) {
+    public static byte[] sign(String prefix, SortedMap<String, String> hashes, SigningKey key) {
         StringBuilder text = new StringBuilder(header(prefix));
         hashes.forEach((name, hash) -> text.append(hash + "  " + name.substring(prefix.length()) + "\n"));
         Handshake.Proof proof = key.prove(statement(text.toString()));
@@ -41,7 +41,7 @@ record Manifest(String prefix, String signer, SortedMap<String, String> hashes) 
     }
 
     /// Returns nothing unless the value has a valid signature for the folder of this key.
-    static Optional<Manifest> read(String key, byte[] value) {
+    public static Optional<Manifest> read(String key, byte[] value) {
         String prefix = prefixOf(key);
         String text = Utf8.decode(value).orElse("");
         String signed = text.substring(0, text.lastIndexOf('\n', text.length() - 2) + 1);
@@ -65,7 +65,7 @@ record Manifest(String prefix, String signer, SortedMap<String, String> hashes) 
         return Optional.of(new Manifest(prefix, Encoding.text(proof.key()), hashes));
     }
 
-    static String prefixOf(String key) {
+    public static String prefixOf(String key) {
         return key.substring(0, key.length() - ManifestKey.NAME.length());
     }
 

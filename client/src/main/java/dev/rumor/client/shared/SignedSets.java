@@ -1,4 +1,4 @@
-package dev.rumor.client.cli.signing;
+package dev.rumor.client.shared;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Encoding;
