@@ -151,24 +151,28 @@ final class ApplyOptions {
             Function<String, KeyStateReader> start,
             BiConsumer<KeyState, Optional<Failure>> gate,
             Stdio stdio) {
-        try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError);
-                HostResults results = maxFailures == 0
-                        ? null
-                        : new HostResults(
-                                prefix,
-                                maxFailures,
-                                node.timeout(),
-                                node::connect,
-                                ApplyOptions::sleep,
-                                stdio::printError)) {
-            reader = start.apply(files == null ? "" : files.cursor());
-            ChangeApplier applier = new ChangeApplier(
-                    files == null ? new ChangeTarget.Memory() : files,
-                    Optional.ofNullable(command).map(text -> command(text, prefix, node)),
-                    Optional.ofNullable(results),
-                    RevertedKeys.withHistory(node::connect, stdio::printError),
-                    stdio);
-            applier.run(reader, this::awaitTurn, retry.getValue() != null, status, gate);
+        try (HostResults results = maxFailures == 0
+                ? null
+                : new HostResults(
+                        prefix, maxFailures, node.timeout(), node::connect, ApplyOptions::sleep, stdio::printError)) {
+            while (true) {
+                try (KeyFiles files =
+                        directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError)) {
+                    if (reader == null) {
+                        reader = start.apply(files == null ? "" : files.cursor());
+                    }
+                    ChangeApplier applier = new ChangeApplier(
+                            files == null ? new ChangeTarget.Memory() : files,
+                            Optional.ofNullable(command).map(text -> command(text, prefix, node)),
+                            Optional.ofNullable(results),
+                            RevertedKeys.withHistory(node::connect, stdio::printError),
+                            stdio);
+                    if (!applier.run(reader, this::awaitTurn, retry.getValue() != null, status, gate)) {
+                        return;
+                    }
+                }
+                stdio.printError(directory + " has become another directory; continuing there");
+            }
         } catch (IOException e) {
             throw RumorException.failed(FileWrites.message(e));
         }

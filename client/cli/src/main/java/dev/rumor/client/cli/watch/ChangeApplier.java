@@ -69,7 +69,8 @@ final class ChangeApplier {
     /// @param delay waits before each change
     /// @param retries whether to repeat a change that was not applied completely
     /// @param gate receives each attempt, with the reason if it has failed
-    void run(
+    /// @return whether the directory has moved, so that the caller must continue with a new target
+    boolean run(
             KeyStateReader reader,
             Runnable delay,
             boolean retries,
@@ -89,6 +90,10 @@ final class ChangeApplier {
             if ((isNew || published.startsWith(HostResults.HALTED)) && !isWithdrawal(next)) {
                 delay.run();
                 next = reader.newest();
+            }
+            if (!target.whyMoved().isEmpty()) {
+                reader.repeat();
+                return true;
             }
             if (last == null || !next.repeats(last)) {
                 published = "";
@@ -113,6 +118,7 @@ final class ChangeApplier {
             gate.accept(next, isComplete ? Optional.empty() : Optional.of(new Failure(reason(result), output)));
             report(next.id(), result, awaitsNames ? Optional.empty() : pause);
         }
+        return false;
     }
 
     /// @param awaitsNames whether the fallback decides about a retry after each pause
@@ -139,6 +145,7 @@ final class ChangeApplier {
             target.prepare(KeyState.of(part));
             target.write();
             command.orElseThrow().run(past.failedKeys, stdio::printError);
+            requireUnmoved();
         } catch (FailedException | IOException | RumorException e) {
             target.restore();
             return false;
@@ -243,8 +250,17 @@ final class ChangeApplier {
             }
             past.clearFailures();
         }
+        requireUnmoved();
         target.commit();
         return success();
+    }
+
+    /// The command may have checked the files of another directory.
+    private void requireUnmoved() throws IOException {
+        String problem = target.whyMoved();
+        if (!problem.isEmpty()) {
+            throw new IOException(problem);
+        }
     }
 
     private String recover(KeyState next, FailedException failure) throws IOException {

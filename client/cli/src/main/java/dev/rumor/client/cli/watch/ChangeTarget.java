@@ -41,6 +41,11 @@ interface ChangeTarget {
         return Optional.empty();
     }
 
+    /// Why the chosen path no longer names the directory of this target, or an empty string.
+    default String whyMoved() {
+        return "";
+    }
+
     /// Undoes the changes that other programs have made to the last good version.
     default void repair() throws IOException {}
 

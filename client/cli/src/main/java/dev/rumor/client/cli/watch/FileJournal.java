@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -62,13 +63,18 @@ final class FileJournal implements AutoCloseable {
     /// Whether a change has begun, and is neither committed nor undone.
     boolean isChanging;
 
+    /// The path that the user has chosen. It can contain symbolic links, unlike the [#directory].
+    final Path chosenPath;
+
     final Path directory;
     final Path own;
     final String prefix;
     private final FileChannel lock;
+    private final Optional<Object> lockKey;
     private Properties savedNotes = new Properties();
 
-    private FileJournal(Path directory, String prefix) throws IOException {
+    private FileJournal(Path chosenPath, Path directory, String prefix) throws IOException {
+        this.chosenPath = chosenPath;
         this.directory = directory;
         this.prefix = prefix;
         staged = new StagedFiles(prefix);
@@ -80,12 +86,32 @@ final class FileJournal implements AutoCloseable {
             }
         }
         lock = FileChannel.open(own.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lockKey = lockKey();
+    }
+
+    private Optional<Object> lockKey() {
+        try {
+            return Optional.ofNullable(Files.readAttributes(own.resolve("lock"), BasicFileAttributes.class)
+                    .fileKey());
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
+
+    /// Whether a link in the chosen path has changed, or the directory was renamed or deleted. Any thread can ask.
+    boolean hasMoved() {
+        return !FilePaths.real(chosenPath).equals(directory) || !lockKey().equals(lockKey);
+    }
+
+    /// Empty unless the directory [#hasMoved].
+    String whyMoved() {
+        return hasMoved() ? chosenPath + " has become another directory" : "";
     }
 
     /// @throws RumorException if the directory contains the files of another watch
     static FileJournal open(Path path, String prefix) throws IOException {
         Path directory = (Files.isDirectory(path) ? path : Files.createDirectories(path)).toRealPath();
-        FileJournal journal = new FileJournal(directory, prefix);
+        FileJournal journal = new FileJournal(path, directory, prefix);
         try {
             journal.lock();
             journal.load();

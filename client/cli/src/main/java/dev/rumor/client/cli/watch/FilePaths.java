@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.watch;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -66,6 +67,16 @@ public final class FilePaths {
             }
         }
         return "";
+    }
+
+    /// Resolves the symbolic links in the part of the path that exists.
+    static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException absent) {
+            Path parent = path.toAbsolutePath().getParent();
+            return parent == null ? path : real(parent).resolve(path.getFileName());
+        }
     }
 
     private FilePaths() {}

@@ -39,7 +39,7 @@ public final class FileSet implements AutoCloseable {
 
     private final SortedSet<String> changed = new TreeSet<>();
     private Map<String, byte[]> wanted = Map.of();
-    private FileJournal journal;
+    private volatile FileJournal journal;
     private KeyFiles files;
 
     /// After a failed write of the journal, only the disk knows the last good version.
@@ -87,6 +87,19 @@ public final class FileSet implements AutoCloseable {
         return journal.own;
     }
 
+    /// Whether the chosen path no longer names the directory of this set. Each change then fails, until the caller
+    /// opens a new set. This method is cheap, and does not wait for a change.
+    public boolean hasMoved() {
+        return journal.hasMoved();
+    }
+
+    private void requireUnmoved() throws IOException {
+        String problem = journal.whyMoved();
+        if (!problem.isEmpty()) {
+            throw new IOException(problem);
+        }
+    }
+
     public synchronized Map<String, byte[]> lastGood() {
         return new TreeMap<>(journal.good);
     }
@@ -106,6 +119,7 @@ public final class FileSet implements AutoCloseable {
     /// Writes the files that differ. Call [#commit] or [#restore] next; after an exception, call [#restore].
     public synchronized void install(Map<String, byte[]> contents) throws IOException {
         ensureOpen();
+        requireUnmoved();
         wanted = contents;
         SortedMap<String, byte[]> values = new TreeMap<>();
         contents.forEach((path, content) -> values.put(journal.prefix + path, content));
@@ -191,6 +205,7 @@ public final class FileSet implements AutoCloseable {
     ///
     /// @param isConfirmed whether the program has taken them
     public synchronized void commit(boolean isConfirmed) throws IOException {
+        requireUnmoved();
         finish(() -> {
             if (journal.isChanging
                     || !unconfirmed().isEmpty()
@@ -245,8 +260,9 @@ public final class FileSet implements AutoCloseable {
             throw new CancellationException();
         }
         if (mustReopen) {
+            requireUnmoved();
             journal.close();
-            journal = FileJournal.open(journal.directory, journal.prefix);
+            journal = FileJournal.open(journal.chosenPath, journal.prefix);
             files = openFiles();
             mustReopen = false;
         }

@@ -220,9 +220,15 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     @Override
     public Supplier<String> whyOutdated() {
-        return whyOutdated
+        Supplier<String> other = whyOutdated
                 .<Supplier<String>>map(problem -> () -> problem)
                 .orElseGet(() -> new LaterEdits(tree, wanted)::problem);
+        return () -> journal.hasMoved() ? whyMoved() : other.get();
+    }
+
+    @Override
+    public String whyMoved() {
+        return journal.whyMoved();
     }
 
     private void followRollouts(KeyWrites writes) throws IOException {
