@@ -3,6 +3,8 @@ package dev.rumor.client.cli.formats;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -14,6 +16,9 @@ import tools.jackson.dataformat.toml.TomlMapper;
 /// errors.
 @NullMarked
 final class TomlDocuments {
+
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(
+            "(?s)\"{3}.*?(\"{3}|\\z)|'{3}.*?('{3}|\\z)|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'[^'\n]*+'|#[^\n]*+");
 
     private TomlDocuments() {}
 
@@ -32,10 +37,17 @@ final class TomlDocuments {
             String problem = e.getOriginalMessage()
                     .replaceAll(", from `[^`]*`", "")
                     .replace("Unknown token", "unexpected text; a string needs quotes");
+            int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
             throw InputKey.error(
-                    e.getLocation() == null ? 0 : e.getLocation().getLineNr(),
-                    "invalid TOML: " + InputKey.shorten(problem));
+                    line, "invalid TOML: " + pastedCharacter(text, line).orElse(InputKey.shorten(problem)));
         }
+    }
+
+    /// Strings and comments may contain any character.
+    private static Optional<String> pastedCharacter(String text, int line) {
+        String syntax =
+                STRING_OR_COMMENT.matcher(text).replaceAll(each -> each.group().replaceAll("[^\n]+", "x"));
+        return syntax.lines().skip(Math.max(0, line - 1)).findFirst().flatMap(PastedText::problem);
     }
 
     private static DocumentNode convert(JsonNode node, int depth) {

@@ -71,7 +71,9 @@ public final class TomlSettings {
         try {
             return parse.apply(value.text());
         } catch (IllegalArgumentException e) {
-            throw error(name, String.valueOf(e.getMessage()));
+            String pasted =
+                    PastedText.problem(value.text()).map(each -> "; " + each).orElse("");
+            throw error(name, e.getMessage() + pasted);
         }
     }
 
