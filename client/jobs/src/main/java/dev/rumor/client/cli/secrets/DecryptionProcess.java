@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,6 +23,12 @@ final class DecryptionProcess {
 
     private static final int MAX_OUTPUT_BYTES = 2 * RumorClient.MAX_PAYLOAD_BYTES;
     private static final int MAX_ERROR_BYTES = 64 << 10;
+
+    /// The words of sops and age for a bad file. Other errors can come from a wrapper, a sandbox or a signal.
+    private static final Pattern DAMAGE = Pattern.compile(
+            "Error decrypting tree|MAC mismatch|decrypt (original )?(MAC|mac)"
+                    + "|[uU]nmarshal|parsing time|yaml: |metadata|invalid dotenv"
+                    + "|failed to read (header|nonce)|header MAC|chunk|invalid armor|trailing data|error: unexpected EOF");
 
     private DecryptionProcess() {}
 
@@ -46,8 +53,8 @@ final class DecryptionProcess {
                 throw new TimeoutException();
             }
             if (process.exitValue() != 0) {
-                throw new IOException(cause(errors.get(deadline - System.nanoTime(), NANOSECONDS)) + " (" + program
-                        + " exited with code " + process.exitValue() + ")");
+                throw new IOException(cause(program, errors.get(deadline - System.nanoTime(), NANOSECONDS)) + " ("
+                        + program + " exited with code " + process.exitValue() + ")");
             }
             return plain;
         } catch (TimeoutException e) {
@@ -95,14 +102,18 @@ final class DecryptionProcess {
     }
 
     /// The errors of sops can quote plain text, for example if the type of a value was changed to `int`.
-    private static String cause(String errors) {
+    private static String cause(String program, String errors) {
         String unwrapped = errors.replaceAll("[\\s|]+", " ");
         if (unwrapped.contains("malformed secret key")) {
             return "the identity file has a damaged key";
         }
-        return Stream.of("no identity matched", "Failed to get the data key", "passphrase")
-                        .anyMatch(unwrapped::contains)
-                ? "it is not encrypted for this identity"
-                : "it is damaged, or was edited after its encryption";
+        if (Stream.of("no identity matched", "Failed to get the data key", "passphrase")
+                .anyMatch(unwrapped::contains)) {
+            return "it is not encrypted for this identity";
+        }
+        return DAMAGE.matcher(unwrapped).find()
+                ? "it is damaged, or was edited after its encryption"
+                : program + " has failed for an unknown reason; it gets neither PATH nor HOME, so it must be the real"
+                        + " program, not a wrapper";
     }
 }

@@ -126,6 +126,7 @@ class SecretsIT {
             assertThatThrownBy(() -> decrypt(secrets, format, damaged))
                     .isInstanceOf(RumorException.class)
                     .hasMessageNotContaining("hunter2")
+                    .hasMessageNotContaining("unknown reason")
                     .hasNoCause();
         }
     }
@@ -208,6 +209,30 @@ class SecretsIT {
         Path identity = directory.resolve("own");
         Files.writeString(identity, "\uFEFF" + Files.readString(identity).replace("\n", " \r\n"));
         assertThat(secrets.decrypt("a", value)).isEqualTo(plain);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/password/d",
+                "/mac:/d",
+                "s/lastmodified: \"2/&x/",
+                "s/lastmodified: \"2/lastmodified: \"1/",
+                "s/db:/db/"
+            })
+    void anEditedFileIsCalledDamaged(String edit) throws Exception {
+        encrypt("yaml", "--age " + recipient);
+        String text = run("sed '" + edit + "' a.yaml");
+        assertThatThrownBy(() -> decrypt(secrets, "yaml", text)).hasMessageContaining("it is damaged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exec sops-3", "echo HOME is not defined >&2; exit 1", "kill -9 $$"})
+    void aFailedWrapperDoesNotBlameTheFile(String script) {
+        assertThatThrownBy(() -> DecryptionProcess.run(
+                        List.of("sh", "-c", script), Map.of(), new byte[0], Duration.ofMinutes(2)))
+                .hasMessageContainingAll("sh has failed", "wrapper", "exited with code")
+                .hasMessageNotContaining("damaged");
     }
 
     @Test
