@@ -22,7 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /// Prints how the files of a job would change. It never prints a decrypted value, or an installed file with secrets.
 ///
 /// @param undeployed see [Layers#merge]
-/// @param withholdsSecrets whether templates get only placeholders, also if they then fail
+/// @param withholdsSecrets whether templates get only placeholders, also if they then fail. A template with the real
+///     secrets can reveal them through the line of its error, the names of the changed files, or the exit code.
 @NullMarked
 record DryRun(
         Layers layers,
@@ -30,10 +31,6 @@ record DryRun(
         Map<String, Map<String, byte[]>> undeployed,
         Consumer<String> log,
         boolean withholdsSecrets) {
-
-    DryRun(Layers layers, JobSources.State state, Map<String, Map<String, byte[]>> undeployed, Consumer<String> log) {
-        this(layers, state, undeployed, log, false);
-    }
 
     void print(Output out) throws StepFailure {
         Job job = layers.job();
@@ -43,7 +40,9 @@ record DryRun(
         try {
             compare(masking, data, new KeyDiff(out, false, HiddenValues.NONE));
         } catch (StepFailure masked) {
-            if (withholdsSecrets || job.identity().filter(Files::isReadable).isEmpty()) {
+            if (withholdsSecrets && job.identity().isPresent()) {
+                throw new StepFailure(masked.reason() + "; with --withhold-secrets, each secret is a placeholder");
+            } else if (job.identity().filter(Files::isReadable).isEmpty()) {
                 throw masked;
             }
             try {

@@ -7,6 +7,7 @@ import dev.rumor.client.cli.template.TemplateException;
 import dev.rumor.client.cli.template.Templates;
 import dev.rumor.client.cli.watch.FilePaths;
 import dev.rumor.client.text.KeyPattern;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.SmallFiles;
 import dev.rumor.client.wire.Sha256;
 import java.io.IOException;
@@ -79,6 +80,10 @@ final class Renderer {
             return renderAll(data, select(data.keys()));
         } catch (RumorException e) {
             throw new StepFailure(StepFailure.describe(e));
+        } catch (OutOfMemoryError e) {
+            // The limits of a template can exceed a small heap. Its values are garbage now, so the job can continue.
+            throw new StepFailure("the files and the values of their templates do not fit into the heap of "
+                    + Quantity.bytes(Runtime.getRuntime().maxMemory()) + "; raise it with -Xmx in RUMOR_JAVA_OPTS");
         }
     }
 
@@ -111,13 +116,22 @@ final class Renderer {
         return selected;
     }
 
-    /// An ordinary key such as `max.age` keeps its name.
     private String path(String name) {
+        String plain = decryptedName(name);
+        return isTemplate(name) ? plain.substring(0, plain.length() - TEMPLATE.length()) : plain;
+    }
+
+    private boolean isTemplate(String name) {
+        return decryptedName(name).endsWith(TEMPLATE);
+    }
+
+    /// An ordinary key such as `max.age` keeps its name.
+    private String decryptedName(String name) {
         Decrypted known = decrypted.get(name);
         boolean isAge = name.endsWith(".age")
                 && known != null
                 && !Arrays.equals(known.plain(), known.value().array());
-        return name.endsWith(TEMPLATE) || isAge ? name.substring(0, name.lastIndexOf('.')) : name;
+        return isAge ? name.substring(0, name.lastIndexOf('.')) : name;
     }
 
     /// The revision depends on all files, so the templates that contain it are rendered twice.
@@ -127,7 +141,7 @@ final class Renderer {
         for (Map.Entry<String, byte[]> each : selected.entrySet()) {
             String name = each.getKey();
             View view = new View(data, NO_REVISION);
-            files.put(path(name), name.endsWith(TEMPLATE) ? view.render(name, each.getValue()) : each.getValue());
+            files.put(path(name), isTemplate(name) ? view.render(name, each.getValue()) : each.getValue());
             if (view.hasReadRevision) {
                 withRevision.put(name, each.getValue());
             }
@@ -198,7 +212,7 @@ final class Renderer {
             } catch (TemplateException e) {
                 String cause = String.valueOf(e.getMessage());
                 boolean hasSecrets = job.identity().isPresent();
-                if (masksSecrets || !hasSecrets && !hasReadValue) {
+                if (e.isLimit() || masksSecrets || !hasSecrets && !hasReadValue) {
                     throw new StepFailure(cause);
                 }
                 String text = new String(source, StandardCharsets.UTF_8);

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.template;
 
-import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -24,7 +23,7 @@ final class Budget {
 
     void checkTime() {
         if (System.nanoTime() - deadline > 0) {
-            throw RumorException.failed("the template exceeds the time limit of " + timeLimit.toSeconds() + " s");
+            throw new LimitExceeded("the template exceeds the time limit of " + timeLimit.toSeconds() + " s");
         }
     }
 
@@ -38,7 +37,7 @@ final class Budget {
     void reserve(long size) {
         bytes += size;
         if (bytes > MAX_BYTES) {
-            throw RumorException.failed(
+            throw new LimitExceeded(
                     "the values of the template exceed the memory limit of " + Quantity.bytes(MAX_BYTES));
         }
     }

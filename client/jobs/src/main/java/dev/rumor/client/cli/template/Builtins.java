@@ -136,8 +136,8 @@ final class Builtins {
     }
 
     private static long length(Call call) {
-        return call.value(0) instanceof String text
-                ? text.codePointCount(0, text.length())
+        return Values.isText(call.value(0))
+                ? call.text(0).codePointCount(0, call.text(0).length())
                 : Values.items(call.value(0)).size();
     }
 

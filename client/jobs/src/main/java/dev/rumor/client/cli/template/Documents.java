@@ -21,6 +21,9 @@ final class Documents {
 
     private static final Pattern BOOLEAN = Pattern.compile("[tT]rue|TRUE|[fF]alse|FALSE");
 
+    /// YAML 1.1, and so Ansible, reads these words as false.
+    private static final Pattern OFF = Pattern.compile("[nN]o|NO|[oO]ff|OFF");
+
     private Documents() {}
 
     static Optional<Object> read(String text, Function<String, List<DocumentNode>> parser, Budget budget) {
@@ -61,6 +64,9 @@ final class Documents {
         if (BOOLEAN.matcher(text).matches()) {
             return Boolean.valueOf(text);
         }
+        if (OFF.matcher(text).matches()) {
+            return new Values.Switch(text, false);
+        }
         return scalar.isLiteral() ? new Values.Numeral(text) : text;
     }
 
@@ -74,8 +80,8 @@ final class Documents {
     private static void write(@Nullable Object value, int depth, StringBuilder json, Budget budget) {
         checkDepth(depth);
         budget.reserveObjects(1);
-        if (value instanceof String text) {
-            quote(text, json, budget);
+        if (Values.isText(value)) {
+            quote(Values.text(value), json, budget);
         } else if (value instanceof Map || value instanceof List) {
             json.append(value instanceof Map ? '{' : '[');
             String separator = "";

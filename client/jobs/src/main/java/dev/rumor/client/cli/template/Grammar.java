@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.template;
 
+import dev.rumor.client.cli.formats.PastedText;
 import io.pebbletemplates.pebble.error.ParserException;
 import io.pebbletemplates.pebble.lexer.LexerImpl;
 import io.pebbletemplates.pebble.lexer.Syntax;
@@ -48,6 +49,7 @@ final class Grammar {
     static BodyNode parse(String text) {
         List<Token> tokens = tokenize(text);
         checkNesting(tokens);
+        JinjaHints.check(tokens);
         TagLines.remove(tokens);
         for (int i = 1; i < tokens.size(); i++) {
             acceptJinja(tokens, i);
@@ -69,6 +71,11 @@ final class Grammar {
             tokens = new LexerImpl(SYNTAX, UNARY.values(), BINARY.values())
                     .tokenize(new StringReader("." + text + "."), "")
                     .getTokens();
+        } catch (ParserException e) {
+            // The message of the lexer quotes the unexpected character, which can look correct.
+            throw PastedText.problem(e.getPebbleMessage())
+                    .map(problem -> error(e.getLineNumber(), problem))
+                    .orElse(e);
         } catch (NullPointerException e) {
             // The lexer has no message for this mistake, and does not reveal its line.
             throw error(1, "a string in the template has an unmatched bracket after #{");
@@ -122,9 +129,6 @@ final class Grammar {
         } else if (token.test(Token.Type.OPERATOR, "in")
                 && tokens.get(index - 2).test(Token.Type.NAME, "for")) {
             token.setType(Token.Type.NAME);
-        } else if (token.test(Token.Type.PUNCTUATION, ",")
-                && tokens.get(index - 2).test(Token.Type.NAME, "for")) {
-            throw error(token.getLineNumber(), "a loop has one variable; for a map, use its fields key and value");
         }
     }
 

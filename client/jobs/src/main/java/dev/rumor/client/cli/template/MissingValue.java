@@ -11,6 +11,10 @@ final class MissingValue extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     MissingValue(String kind, @Nullable Object name) {
-        super("the " + kind + " " + Values.describe(name) + " does not exist", null, false, false);
+        this(kind + " " + Values.describe(name));
+    }
+
+    private MissingValue(String subject) {
+        super("the " + subject + " does not exist" + JinjaHints.forUnknown(subject), null, false, false);
     }
 }

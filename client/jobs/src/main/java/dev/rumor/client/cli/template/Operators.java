@@ -47,8 +47,8 @@ final class Operators {
 
     static Map<String, BinaryOperator> all() {
         return Stream.of(
-                        of("or", 10, (left, right, run) -> Values.isTrue(left) ? left : run.evaluate(right)),
-                        of("and", 15, (left, right, run) -> Values.isTrue(left) ? run.evaluate(right) : left),
+                        of("or", 10, Operators::or),
+                        of("and", 15, Operators::and),
                         of("in", 30, (left, right, run) -> Values.contains(run.evaluate(right), left, run.budget)),
                         of("not in", 30, (left, right, run) -> !Values.contains(run.evaluate(right), left, run.budget)),
                         of("==", 30, (left, right, run) -> Values.areEqual(left, run.evaluate(right))),
@@ -67,6 +67,23 @@ final class Operators {
                         new BinaryOperatorImpl("is not", 100, NegativeTestExpression.class, Associativity.LEFT),
                         new BinaryOperatorImpl("|", 100, FilterExpression.class, Associativity.LEFT))
                 .collect(Collectors.toUnmodifiableMap(BinaryOperator::getSymbol, each -> each));
+    }
+
+    /// `or` also supplies a default. With `root: no` in YAML, `vars.root or "yes"` is true, but must print `no`.
+    private static @Nullable Object or(@Nullable Object left, Expression<?> right, Rendering run) {
+        if (Values.isTrue(left)) {
+            return left;
+        }
+        Object other = run.evaluate(right);
+        return left instanceof Values.Switch word ? new Values.Switch(word.text(), Values.isTrue(other)) : other;
+    }
+
+    /// The left side is always a condition, so its text must not survive in `CONDITION and A or B`.
+    private static @Nullable Object and(@Nullable Object left, Expression<?> right, Rendering run) {
+        if (Values.isTrue(left)) {
+            return run.evaluate(right);
+        }
+        return left instanceof Values.Switch ? Boolean.FALSE : left;
     }
 
     static String concatenate(@Nullable Object left, Expression<?> right, Rendering run) {

@@ -33,6 +33,8 @@ import io.pebbletemplates.pebble.node.expression.UnaryNotExpression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import io.pebbletemplates.pebble.utils.Pair;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,21 @@ final class Sandbox {
         }
     }
 
+    /// Pebble has one scope for all items of a loop, so an item would see the new variables of the previous one.
+    private static final class LoopBody extends BodyNode {
+        LoopBody(BodyNode body) {
+            super(body.getLineNumber(), body.getChildren());
+        }
+
+        @Override
+        public void render(PebbleTemplateImpl template, Writer writer, EvaluationContextImpl context)
+                throws IOException {
+            context.getScopeChain().pushScope();
+            super.render(template, writer, context);
+            context.getScopeChain().popScope();
+        }
+    }
+
     private Sandbox() {}
 
     static BodyNode restrict(@Nullable BodyNode body) {
@@ -107,7 +124,7 @@ final class Sandbox {
                     loop.getLineNumber(),
                     loop.getIterationVariable(),
                     converted(loop.getIterable(), Values::items),
-                    restrict(loop.getBody()),
+                    new LoopBody(restrict(loop.getBody())),
                     restrict(loop.getElseBody()));
         }
         if (node instanceof IfNode choice) {
@@ -241,7 +258,7 @@ final class Sandbox {
     private static Action call(
             String name, Builtins.@Nullable Builtin builtin, List<Step> input, ArgumentsNode arguments, int line) {
         if (builtin == null) {
-            throw Grammar.error(line, "unknown " + name);
+            throw Grammar.error(line, "unknown " + name + JinjaHints.forUnknown(name));
         }
         List<Step> steps = new ArrayList<>(input);
         steps.addAll(arguments(name, arguments, builtin.minArguments(), builtin.maxArguments(), line));

@@ -1,17 +1,12 @@
 package dev.rumor.client.cli.template;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Utf8;
 import io.pebbletemplates.pebble.error.ParserException;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.node.BodyNode;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.Writer;
 import org.jspecify.annotations.NullMarked;
 
 /// A compiled template. It uses Pebble without `PebbleEngine`, which would add a loader of files, HTML escaping, and
@@ -44,48 +39,17 @@ final class Template {
     byte[] render(String name, TemplateData data, Budget budget) throws TemplateException {
         PebbleTemplateImpl template = new PebbleTemplateImpl(null, body, name);
         Rendering rendering = new Rendering(template, new Inputs(data, budget), budget);
-        Output output = new Output();
         try {
+            TemplateOutput output = new TemplateOutput();
             body.render(template, output, rendering);
-            return output.bytes.toByteArray();
+            return output.toByteArray();
         } catch (IOException | RuntimeException e) {
             Throwable cause = e;
             while (cause instanceof PebbleException && cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            throw new TemplateException(name, rendering.line, String.valueOf(cause.getMessage()));
+            throw new TemplateException(
+                    name, rendering.line, String.valueOf(cause.getMessage()), cause instanceof LimitExceeded);
         }
-    }
-
-    private static final class Output extends Writer {
-
-        private static final int MAX_BYTES = 32 << 20;
-
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-        @Override
-        public void write(String text) {
-            checkSpace(text.length());
-            byte[] encoded = text.getBytes(UTF_8);
-            checkSpace(encoded.length);
-            bytes.writeBytes(encoded);
-        }
-
-        @Override
-        public void write(char[] text, int offset, int length) {
-            write(new String(text, offset, length));
-        }
-
-        private void checkSpace(int length) {
-            if (length > MAX_BYTES - bytes.size()) {
-                throw RumorException.failed("the output exceeds the limit of " + Quantity.bytes(MAX_BYTES));
-            }
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
     }
 }

@@ -28,6 +28,10 @@ final class Values {
     /// A number of a document keeps its text, so `1.10` does not become `1.1`.
     record Numeral(String text) {}
 
+    /// Text that is not true merely because it is not empty, such as `no` without quotes in YAML. Only conditions treat
+    /// it differently from other text, because it can also be a country, or a word that a program expects.
+    record Switch(String text, boolean isOn) {}
+
     /// A map of a document keeps its order. All other maps are sorted, because their order can differ between runs.
     static final class OrderedMap extends LinkedHashMap<String, @Nullable Object> {
         private static final long serialVersionUID = 1;
@@ -42,10 +46,17 @@ final class Values {
         if (value instanceof Numeral numeral) {
             return numeral.text();
         }
+        if (value instanceof Switch word) {
+            return word.text();
+        }
         if (value instanceof Double number && Double.isFinite(number)) {
             return BigDecimal.valueOf(number).toPlainString();
         }
         throw expected("text", value);
+    }
+
+    static boolean isText(@Nullable Object value) {
+        return value instanceof String || value instanceof Switch;
     }
 
     static boolean isNumber(@Nullable Object value) {
@@ -70,6 +81,9 @@ final class Values {
     static boolean isTrue(@Nullable Object value) {
         if (value instanceof Boolean flag) {
             return flag;
+        }
+        if (value instanceof Switch word) {
+            return word.isOn();
         }
         return isNumber(value) ? number(value).doubleValue() != 0 : !isEmpty(value);
     }
@@ -101,8 +115,8 @@ final class Values {
     }
 
     static boolean contains(@Nullable Object whole, @Nullable Object part, Budget budget) {
-        if (whole instanceof String text) {
-            return Texts.find(text, text(part), 0, budget) >= 0;
+        if (isText(whole)) {
+            return Texts.find(text(whole), text(part), 0, budget) >= 0;
         }
         if (whole instanceof Map<?, ?> map) {
             return map.containsKey(text(part));
@@ -141,7 +155,7 @@ final class Values {
                 default -> throw new MissingValue("field", field);
             };
         }
-        if (value instanceof String) {
+        if (isText(value)) {
             // Otherwise, a default would hide a forgotten `from_json`.
             throw expected("a map with the field " + describe(field), value);
         }
@@ -153,7 +167,7 @@ final class Values {
     }
 
     static String describe(@Nullable Object value) {
-        if (value instanceof String || value instanceof Numeral) {
+        if (isText(value) || value instanceof Numeral) {
             String text = text(value);
             String start = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
             return "'" + start.replace("\n", "\\n").replace("\r", "\\r") + "'";

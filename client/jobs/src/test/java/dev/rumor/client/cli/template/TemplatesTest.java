@@ -3,6 +3,7 @@ package dev.rumor.client.cli.template;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rumor.client.RumorException;
 import java.nio.file.Files;
@@ -152,6 +153,127 @@ class TemplatesTest {
                 .hasMessageContaining(cause)
                 .isInstanceOfSatisfying(
                         TemplateException.class, e -> assertThat(e.place()).isEqualTo("t.peb, line 3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+        {% if i == 1 %}{% set new = "x" %}{% endif %}{{ new | default("-") }} => x-0
+        {% set n = n + i %} => 3
+        {% set sum = i %}{% for k in [3, 4] %}{% set sum = sum + k %}{% endfor %}{{ sum }}; => 8;9;0
+        {% for k in [3, 4] %}{{ new is defined }} {% set new = k %}{% endfor %} => false false false false 0
+        {% for k in [] %}{% else %}{% set new = i %}{% endfor %}{{ new }} => 120
+        {% set i = i * 2 %}{{ i }}{{ loop.index }} => 21420
+        """)
+    void onlyAVariableThatIsFirstSetInALoopBelongsToOneItem(String body, String output) throws Exception {
+        assertThat(render("{% set n = 0 %}{% for i in [1, 2] %}" + body + "{% endfor %}{{ n }}"))
+                .isEqualTo(output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "No", "NO", "off", "Off", "OFF"})
+    void aSwitchOfYamlIsFalseInConditions(String word) throws Exception {
+        keys.put("vars", "a: %1$s\nquoted: '%1$s'\ntagged: !!str %1$s\nb: yes\nlist: [%1$s]".formatted(word));
+        String start = "{% set v = key('vars') | from_yaml %}{% set c = ";
+        String end = " %}{% if c %}1{% else %}0{% endif %}{{ c ? 1 : 0 }}{{ not c ? 0 : 1 }}";
+        for (String off : List.of("v.a", "v.a | default(true)", "v.list | first", "v.a or v.a", "v.a and v.b")) {
+            assertThat(render(start + off + end)).as(off).isEqualTo("000");
+        }
+        for (String on : List.of("v.b", "v.quoted", "v.tagged", "v.a or v.b", "v.a or v.a or v.b", "not v.a")) {
+            assertThat(render(start + on + end)).as(on).isEqualTo("111");
+        }
+        assertThat(render(start + "v.a and 'x' or 'y' %}{{ c }}")).isEqualTo("y");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        {{ a }} {{ a ~ "!" }} {{ "#{a}" }} {{ a | lower }} {{ a | length }} => NO NO! NO no 2
+        {{ a or "yes" }} {{ a | default("yes") }} {{ a | bool }} {{ a is empty }} => NO NO false false
+        {{ a == "NO" }} {{ a == false }} {{ "O" in a }} {{ a in ["NO"] }} => true false true true
+        {{ [a, "A", a] | unique | sort | json }} {{ a | yaml }} {{ ({"NO": 1})[a] }} => ["A","NO"] "NO" 1
+        """)
+    void aSwitchOfYamlIsTextOutsideConditions(String source, String output) throws Exception {
+        assertThat(render("{% set a = 'NO' %}" + source)).isEqualTo(output);
+        assertThat(render("{% set a = ('a: NO' | from_yaml).a %}" + source)).isEqualTo(output);
+        assertFails("{{ ('a: NO' | from_yaml).a.b | default(1) }}", "expected a map with the field 'b', not 'NO'");
+    }
+
+    /// Each line has a template of Jinja, a template with `@` for the replacement in the error, and Jinja's output.
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        {% for k, v in MAP.items() %} => @{{ entry.key }}{{ entry.value }}{% endfor %} => b1a2
+        {% for (k, v) in MAP | dictsort %} => @{{ entry.key }}{% endfor %} => ba
+        {% for e in MAP.items() %} => @{{ entry.value }}{% endfor %} => 12
+        {% for e in MAP.iteritems() %} => @{{ entry.value }}{% endfor %} => 12
+        {% for ITEM in LIST if CONDITION %} => @{{ ITEM }}{% endif %}{% endfor %}. => .
+        {% for i in (A if CONDITION else B) %} => {{ @ }} => b
+        {{ "a" if CONDITION else "b" }} => {{ @ }} => b
+        {% set x = MAP["a"] if CONDITION else B %} => {% set x = @ %}{{ x }} => b
+        {{ A | trim if CONDITION }}{% else %} => {{ @ }}. => .
+        {{ MAP.keys() }} => {{ @ | join("") }} => ba
+        {{ MAP.values() }} => {{ @ | join("") }} => 12
+        {{ MAP.get(NAME, VALUE) }} => {{ @ }}{% set NAME = "x" %}{{ @ }} => 2true
+        {{ MAP.has_key(NAME) }} => {{ @ }} => true
+        {% set _ = LIST.append(ITEM) %} => {% for ITEM in ITEMS %}@{% endfor %}{{ LIST | json }} => [1,2,3,4]
+        {% do LIST.extend(ITEMS) %} => @{{ LIST | json }} => [1,2,3,4]
+        {{ ".".join(LIST) }} => {{ @ }} => 1.2
+        {{ TEXT.split(".")[0] }} => {{ @[0] }} => a
+        {{ TEXT.splitlines()[0] }} => {{ @[0] }} => a.B
+        {{ TEXT.strip() }} => {% set TEXT = " a " %}<{{ @ }}> => <a>
+        {{ TEXT.lower() }} => {{ @ }} => a.b
+        {{ TEXT.upper() }} => {{ @ }} => A.B
+        {{ TEXT.replace(OLD, NEW) }} => {{ @ }} => x.B
+        {% if TEXT.startswith(START) %} => {{ @ }} {{ not @ }} => true false
+        {% if TEXT.endswith(END) %} => {{ @ }} => true
+        {{ "{} and {}".format(A, B) }} => {{ @ }} => a and b
+        {{ x | default(True) }} => {{ @ ? 1 : 0 }} => 1
+        {{ VALUE == False }} => {{ VALUE == @ }} => false
+        {{ VALUE != None }} => {{ VALUE != @ }} => true
+        {{ VALUE is True }} => {{ @ }} => true
+        {{ VALUE is false }} => {{ @ }} => false
+        {{ VALUE is None }} => {{ @ }} => false
+        {{ VALUE is undefined }} => {{ @ }} => false
+        {{ VALUE | d(1) }} => {{ @ }} => true
+        {{ VALUE | to_json }} => {{ @ }} => true
+        {{ VALUE | to_yaml }} => {{ @ }} => true
+        {{ TEXT | quote }} => {% set TEXT = "a b" %}{{ @ }} => 'a b'
+        {{ LIST | count }} => {{ @ }} => 2
+        {{ MAP | dictsort }} => {% for entry in @ %}{{ entry.key }}{% endfor %} => ab
+        """)
+    void theErrorForJinjaShowsAReplacementThatWorks(String jinja, String usage, String output) throws Exception {
+        String variables = """
+            {% set MAP = "{b: 1, a: 2}" | from_yaml %}{% set NAME = "a" %}{% set VALUE = true %}{% set OTHER = 1 %}
+            {% set LIST = [1, 2] %}{% set ITEMS = [3, 4] %}{% set CONDITION = false %}{% set A = "a" %}{% set B = "b" %}
+            {% set TEXT = "a.B" %}{% set SEPARATOR = "." %}{% set OLD = "a" %}{% set NEW = "x" %}
+            {% set START = "a" %}{% set END = "B" %}
+            """;
+        String error = catchThrowable(() -> render(variables + jinja)).getMessage();
+        assertThat(error).startsWith("t.peb, line 5: ").contains("; write ");
+        String replacement = error.split("; write | instead of |, and use ")[1];
+        assertThat(render(variables + usage.replace("@", replacement))).isEqualTo(output);
+    }
+
+    @Test
+    void theWordsOfJinjaRemainValidNames() throws Exception {
+        assertThat(render(
+                        "{% set True = true %}{% set if = {'if': 1, 'items': 2} %}{{ True }} {{ if.if }}{{ if.items }}"
+                                + "{% if if %} {{ None is defined }}{% endif %}{% for i in [if, if] %}.{% endfor %}"
+                                + "{% verbatim %}{{ a.b() if c }}{% endverbatim %}"))
+                .isEqualTo("true 12 false..{{ a.b() if c }}");
+    }
+
+    @Test
+    void namesAPastedCharacterInATag() throws Exception {
+        assertFails("\n{{\u00A01 }}", "line 2: the character U+00A0 (no-break space) must be a plain space");
+        assertFails("{{ key(\u201Ca\u201D) }}", "U+201C (left double quotation mark) must be a plain quote");
+        assertThat(render("\u00A0{{ '\u201C' }}")).isEqualTo("\u00A0\u201C");
+    }
+
+    @Test
+    void aLongOutputKeepsEachByte() throws Exception {
+        keys.put("a", "é".repeat(9_999));
+        assertThat(render("{% for i in range(9999) %}€{{ i }}{% endfor %}{{ key('a') }}"))
+                .isEqualTo(
+                        IntStream.range(0, 9_999).mapToObj(i -> "€" + i).collect(Collectors.joining()) + keys.get("a"));
     }
 
     @ParameterizedTest
