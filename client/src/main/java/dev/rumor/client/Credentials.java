@@ -31,10 +31,16 @@ public final class Credentials {
 
     private final Source source;
     private final boolean isLocal;
+    private final Supplier<List<Address>> localNodes;
 
     private Credentials(Source source, boolean isLocal) {
+        this(source, isLocal, List::of);
+    }
+
+    private Credentials(Source source, boolean isLocal, Supplier<List<Address>> localNodes) {
         this.source = source;
         this.isLocal = isLocal;
+        this.localNodes = localNodes;
     }
 
     /// @param file the output of `rumor token`, or the file `local.token` in the data directory of the node
@@ -73,6 +79,16 @@ public final class Credentials {
     /// Like [#local(List)], but searches for each connection, because a new data directory has a new token.
     public static Credentials local(Supplier<List<Token>> tokens) {
         return new Credentials(() -> new Loaded(tokens.get(), null, null), true);
+    }
+
+    /// For the command line: after a lost connection, watches, subscriptions and consumers also try these nodes. So
+    /// they follow a daemon on this host that has restarted with another address.
+    public Credentials following(Supplier<List<Address>> nodes) {
+        return new Credentials(source, isLocal, Arguments.required(nodes, "nodes"));
+    }
+
+    List<Address> localNodes() {
+        return localNodes.get();
     }
 
     boolean isLocal() {

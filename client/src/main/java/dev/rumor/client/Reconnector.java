@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Reads from one node at a time, and continues at another node when the connection is lost.
 final class Reconnector<R extends AutoCloseable> {
@@ -18,7 +19,7 @@ final class Reconnector<R extends AutoCloseable> {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
     private static final Duration TOKEN_PAUSE = Duration.ofSeconds(1);
 
-    private final List<Address> nodes;
+    private List<Address> nodes;
     private volatile ConnectOptions options;
     private final ClientIdentity identity;
     private final Consumer<String> log;
@@ -129,6 +130,7 @@ final class Reconnector<R extends AutoCloseable> {
 
     /// A daemon with a new data directory opens its port before it writes its local token.
     private RumorException connectAgain() {
+        followLocalNode();
         try {
             return connect();
         } catch (RumorException failure) {
@@ -136,6 +138,14 @@ final class Reconnector<R extends AutoCloseable> {
                 throw failure;
             }
             return awaitClose(TOKEN_PAUSE) ? failure : connect();
+        }
+    }
+
+    private void followLocalNode() {
+        List<Address> local = options.credentials() == null ? List.of() : options.credentials().localNodes();
+        if (!nodes.containsAll(local)) {
+            nodes = Stream.concat(local.stream(), nodes.stream()).distinct().toList();
+            currentNode = 0;
         }
     }
 

@@ -2,7 +2,11 @@ package dev.rumor.client.cli.common;
 
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +17,19 @@ public final class Hangup {
     /// 128 plus the number of the signal, as without a handler.
     private static final int TERMINAL_CLOSED = 129;
 
+    /// The launcher sets this property if it has ignored the signal only for the start of the JVM.
+    private static final String IGNORED_FOR_START = "rumor.hangupIgnoredForStart";
+
+    private static final int SIGHUP = 1;
+
     private Hangup() {}
+
+    /// Lets SIGHUP end the process, also if the launcher has ignored it.
+    public static void restoreDefault() {
+        if (Boolean.getBoolean(IGNORED_FOR_START)) {
+            handle(() -> System.exit(TERMINAL_CLOSED));
+        }
+    }
 
     /// Runs the action in a new thread for each SIGHUP, instead of ending the process. A later call replaces the
     /// action.
@@ -29,10 +45,40 @@ public final class Hangup {
             action.run();
         };
         try {
+            if (System.clearProperty(IGNORED_FOR_START) != null) {
+                stopIgnoring();
+            }
             install(handler);
         } catch (ReflectiveOperationException unavailable) {
             // The signal keeps its default effect.
         }
+    }
+
+    /// The JVM refuses to handle an ignored signal. So the harmless function `getpid` handles it until the JVM does.
+    /// This module compiles for Java 17, which lacks `java.lang.foreign`, but the launcher runs a newer Java.
+    private static void stopIgnoring() throws ReflectiveOperationException {
+        Object linker = foreign("Linker").getMethod("nativeLinker").invoke(null);
+        Object library = foreign("Linker").getMethod("defaultLookup").invoke(linker);
+        Method find = foreign("SymbolLookup").getMethod("findOrThrow", String.class);
+        Object layouts = Array.newInstance(foreign("MemoryLayout"), 2);
+        Array.set(layouts, 0, foreign("ValueLayout").getField("JAVA_INT").get(null));
+        Array.set(layouts, 1, foreign("ValueLayout").getField("ADDRESS").get(null));
+        Object signature = foreign("FunctionDescriptor")
+                .getMethod("ofVoid", layouts.getClass())
+                .invoke(null, layouts);
+        Object options = Array.newInstance(foreign("Linker$Option"), 0);
+        MethodHandle signal = (MethodHandle) foreign("Linker")
+                .getMethod("downcallHandle", foreign("MemorySegment"), foreign("FunctionDescriptor"), options.getClass())
+                .invoke(linker, find.invoke(library, "signal"), signature, options);
+        try {
+            signal.invoke(SIGHUP, find.invoke(library, "getpid"));
+        } catch (Throwable failed) {
+            throw new InvocationTargetException(failed);
+        }
+    }
+
+    private static Class<?> foreign(String name) throws ClassNotFoundException {
+        return Class.forName("java.lang.foreign." + name);
     }
 
     /// Uses reflection, because the compiler's warning about `sun.misc.Signal` cannot be suppressed.

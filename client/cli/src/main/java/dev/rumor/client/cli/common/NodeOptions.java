@@ -10,10 +10,12 @@ import dev.rumor.client.text.UserText;
 import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -127,17 +129,33 @@ public final class NodeOptions {
 
     public ConnectOptions options() {
         try {
-            return new ConnectOptions(timeout, credentials.credentials());
+            return new ConnectOptions(timeout, credentials.credentials().following(this::localAddresses));
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(spec.commandLine(), invalid.getMessage());
         }
     }
 
-    /// The environment in which another client command uses the same node.
+    /// The environment in which another client command uses the same node. The map follows the local daemon to
+    /// another address.
     public Map<String, String> environment() {
-        Map<String, String> all = new HashMap<>(credentials.environment());
-        all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
-        return all;
+        List<Address> first = addresses();
+        return new AbstractMap<>() {
+            @Override
+            public Set<Entry<String, String>> entrySet() {
+                List<Address> local = localAddresses();
+                List<Address> current = first.containsAll(local) ? first : local;
+                Map<String, String> all = new HashMap<>(credentials.environment());
+                all.put(VARIABLE, current.stream().map(Address::toString).collect(Collectors.joining(",")));
+                return all.entrySet();
+            }
+        };
+    }
+
+    /// Where the local daemon listens now, according to its data directory. Empty if the user has named a node, or
+    /// if no such directory exists.
+    public List<Address> localAddresses() {
+        boolean isNamed = nodes.getValue() != null || !namedInEnvironment().isEmpty();
+        return isNamed || LocalTokens.find(System.getenv()).isEmpty() ? List.of() : credentials.localNodes(DEFAULT);
     }
 
     /// Empty unless the user has chosen a token.
@@ -162,8 +180,12 @@ public final class NodeOptions {
         return chosen == null ? defaultAddresses() : chosen;
     }
 
+    private static String namedInEnvironment() {
+        return UserText.value(UserText.withoutComment(System.getenv().getOrDefault(VARIABLE, "")));
+    }
+
     private List<Address> defaultAddresses() {
-        String value = UserText.value(UserText.withoutComment(System.getenv().getOrDefault(VARIABLE, "")));
+        String value = namedInEnvironment();
         try {
             return value.isEmpty()
                     ? credentials.localNodes(DEFAULT)

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +42,7 @@ public final class ApplyCommand implements Callable<Integer> {
         "  reload = \"systemctl reload nginx\"",
         "",
         "Each key becomes a file, later sources override earlier ones, and *.peb are templates. If a command fails, "
-                + "the previous files return, and a deployment stops. On SIGHUP, apply reads the jobs again. "
+                + "the previous files return, and a deployment stops. A changed job takes effect by itself. "
                 + "docs/guides/apply.md adds confirm, signatures and secrets.",
         ""
     };
@@ -53,6 +54,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private final OptionSpec with = CommandBuilder.repeatable(
             "--with", "PREFIX=DIR", "With --dry-run: use this directory instead of the keys of the prefix.");
     private final NodeOptions node = new NodeOptions();
+    private final Turns turns = new Turns();
     private final Stdio stdio;
     private final CommandSpec spec;
     private Path path = Path.of("");
@@ -99,9 +101,15 @@ public final class ApplyCommand implements Callable<Integer> {
         } else if (!dryRun && node.namesSeveral()) {
             throw usage("a job has the name and the tags of its daemon, so name only one node");
         }
+        Semaphore hangups = new Semaphore(0);
+        if (once || dryRun) {
+            Hangup.restoreDefault();
+        } else {
+            Hangup.handle(hangups::release);
+        }
         JobList list = JobList.read(path, !dryRun, Set.of());
         if (!once && !dryRun && (Files.isDirectory(path) || list.errors().isEmpty())) {
-            follow(list);
+            follow(list, hangups);
         }
         list.errors().values().forEach(stdio::printError);
         if (list.jobs().isEmpty()) {
@@ -117,15 +125,13 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     /// Never returns.
-    private void follow(JobList list) throws InterruptedException {
+    private void follow(JobList list, Semaphore hangups) throws InterruptedException {
         if (list.jobs().isEmpty()) {
-            stdio.printError(path + " contains no valid job; add a *.toml, and send SIGHUP");
+            stdio.printError(path + " contains no valid job; add a *.toml");
         }
-        try (RunningJobs jobs = new RunningJobs(path, node, stdio::printError)) {
-            Hangup.handle(jobs::reload);
+        try (RunningJobs jobs = new RunningJobs(path, list, node, stdio::printError)) {
             Runtime.getRuntime().addShutdownHook(new Thread(jobs::close, "rumor-stop-jobs"));
-            jobs.start(list);
-            Thread.currentThread().join();
+            jobs.follow(hangups);
         }
     }
 
@@ -138,7 +144,7 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private boolean applyOnce(Job job) throws IOException, InterruptedException {
-        try (JobRun run = new JobRun(job, node, log(job))) {
+        try (JobRun run = new JobRun(job, node, turns, log(job))) {
             Runtime.getRuntime().addShutdownHook(new Thread(run::close, "rumor-stop-job"));
             return run.applyOnce();
         }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,6 +40,13 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, String> errors) {
             }
         }
         return list;
+    }
+
+    /// Also of the files with errors.
+    Set<String> names() {
+        Set<String> names = new TreeSet<>(jobs.keySet());
+        names.addAll(errors.keySet());
+        return names;
     }
 
     private static String name(Path file) {

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyScope;
@@ -27,7 +28,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// A job with its directory and its connections, until a node refuses it or the tags of the host change.
+/// A job with its directory and its connections, until a node refuses it, or until the directory, the address of the
+/// daemon or the tags of the host change.
 @NullMarked
 final class JobRun implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
@@ -37,15 +39,19 @@ final class JobRun implements AutoCloseable {
     private final NodeOptions node;
     private final Consumer<String> log;
     private final FileSet files;
+    private final Turns.Turn turn;
+    private final List<Address> addresses;
     private final ApplyStatus status = new ApplyStatus(System::nanoTime);
     private volatile Optional<JobSources> sources = Optional.empty();
     private volatile Optional<KeyScope> scope = Optional.empty();
 
     /// Undoes an interrupted change, also if the daemon is down.
-    JobRun(Job job, NodeOptions node, Consumer<String> log) throws IOException {
+    JobRun(Job job, NodeOptions node, Turns turns, Consumer<String> log) throws IOException {
         this.job = job;
         this.node = node;
         this.log = log;
+        turn = turns.of(job.commands());
+        addresses = node.addresses();
         Job.Target target = job.target();
         Path directory =
                 target.directory().isPresent() ? target.directory().get() : Files.createTempDirectory("rumor-job");
@@ -69,7 +75,7 @@ final class JobRun implements AutoCloseable {
                                 job.name(), layers.watched(), false, node.addresses(), node.options(), identity, log),
                         job.sources().services())) {
             once.start(node, cursor, state -> {});
-            return once.next(System.nanoTime(), OptionalLong.empty());
+            return once.first();
         }
     }
 
@@ -78,14 +84,20 @@ final class JobRun implements AutoCloseable {
         Layers layers = new Layers(job, host(node));
         JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
         JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
-        JobUpdater.Outcome outcome = updater.update(state.keys(), state.instances(), false);
+        JobUpdater.Outcome outcome;
+        turn.take();
+        try {
+            outcome = updater.update(state.keys(), state.instances(), false);
+        } finally {
+            turn.release();
+        }
         if (!outcome.problem().isEmpty()) {
             log.accept(outcome.problem());
         }
         return outcome.failure().isEmpty();
     }
 
-    /// Applies each change, and returns when the daemon has another name or other tags.
+    /// Applies each change, and returns when the job needs a new run.
     ///
     /// @param started runs when the job has all its connections
     void follow(Runnable started) throws InterruptedException {
@@ -110,8 +122,34 @@ final class JobRun implements AutoCloseable {
         }
     }
 
+    /// The files and the program agree during a pause, so other jobs of the program can run.
     private boolean awaitTurn(long nanos) {
-        return sources.map(each -> each.awaitTurn(nanos)).orElse(true);
+        turn.release();
+        try {
+            boolean continues = sources.map(each -> each.awaitTurn(nanos)).orElse(true);
+            turn.take();
+            return continues;
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /// Returns false if the job needs a new run.
+    private boolean awaitWork(JobSources opened, long pauseEndNanos, OptionalLong retryNanos)
+            throws InterruptedException {
+        while (!opened.awaitWork(pauseEndNanos, retryNanos, RunningJobs.LOOK_INTERVAL)) {
+            // An idle job does not create a missing directory, because a release tool may be about to replace it.
+            if (job.target().directory().map(Files::isDirectory).orElse(true) && files.hasMoved()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The commands of the job get the address of the daemon in their environment.
+    private boolean isOutdated() {
+        return files.hasMoved() || !addresses.containsAll(node.localAddresses());
     }
 
     private void applyChanges(LocalHost host, JobUpdater updater, JobSources opened, CommandGate gate)
@@ -120,13 +158,23 @@ final class JobRun implements AutoCloseable {
         Duration pause = FIRST_RETRY;
         String lastProblem = "";
 
-        while (true) {
-            JobSources.State state = opened.next(updater.pauseEndNanos(), retryNanos);
-            if (!state.host().equals(Optional.of(host))) {
-                return;
-            }
+        while (awaitWork(opened, updater.pauseEndNanos(), retryNanos)) {
             status.started(job.commands().timeout(), opened::hasChanged);
-            JobUpdater.Outcome outcome = updater.update(state.keys(), state.instances(), state.isRetry());
+            JobSources.State state;
+            JobUpdater.Outcome outcome;
+            turn.take();
+            try {
+                state = opened.take(retryNanos); // the sources can change while the job waits for its turn
+                if (!state.host().equals(Optional.of(host)) || isOutdated()) {
+                    return;
+                }
+                outcome = updater.update(state.keys(), state.instances(), state.isRetry());
+            } finally {
+                turn.release();
+            }
+            if (files.hasMoved()) {
+                return; // the next run reports the result for the new directory
+            }
             String problem = outcome.problem();
             scope = Optional.of(outcome.scope());
             gate.finished(state.keys(), outcome.failure());

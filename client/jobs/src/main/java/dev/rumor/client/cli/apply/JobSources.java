@@ -8,10 +8,12 @@ import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.watch.KeyState;
 import dev.rumor.client.cli.watch.KeyStateBuilder;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -94,24 +96,37 @@ final class JobSources implements AutoCloseable {
         return hasChanged;
     }
 
-    /// Waits until all sources are known, and then for a change or a retry.
+    /// Waits until all sources are known, and then for a change or a retry. Returns false if the limit ends first.
     ///
     /// @param pauseEndNanos changes before this time are combined
     /// @throws RumorException if a node refuses a watch permanently
-    synchronized State next(long pauseEndNanos, OptionalLong retryNanos) throws InterruptedException {
+    synchronized boolean awaitWork(long pauseEndNanos, OptionalLong retryNanos, Duration limit)
+            throws InterruptedException {
+        long endNanos = System.nanoTime() + limit.toNanos();
         while (failure == null) {
             long now = System.nanoTime();
             long untilRetry = retryNanos.isPresent() ? retryNanos.getAsLong() - now : Long.MAX_VALUE;
             long wait = mustRetry || hasWithdrawal ? 0 : Math.max(pauseEndNanos - now, hasChanged ? 0 : untilRetry);
-            if (keys == null || instances.size() < services.size()) {
-                wait();
-            } else if (wait > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, wait);
-            } else {
-                return take(keys, mustRetry || untilRetry <= 0);
+            if (isComplete() && wait <= 0) {
+                return true;
+            } else if (endNanos - now <= 0) {
+                return false;
             }
+            TimeUnit.NANOSECONDS.timedWait(this, isComplete() ? Math.min(wait, endNanos - now) : endNanos - now);
         }
         throw failure;
+    }
+
+    private boolean isComplete() {
+        return keys != null && instances.size() == services.size();
+    }
+
+    /// Waits until all sources are known.
+    synchronized State first() throws InterruptedException {
+        while (failure == null && !isComplete()) {
+            wait();
+        }
+        return take(OptionalLong.empty());
     }
 
     /// Waits until this time. Returns false at once if a rollout has withdrawn its values.
@@ -127,13 +142,18 @@ final class JobSources implements AutoCloseable {
         }
     }
 
-    private State take(KeyState newest, boolean isRetry) {
+    /// Returns the newest state, after [#awaitWork].
+    synchronized State take(OptionalLong retryNanos) {
+        if (failure != null) {
+            throw failure;
+        }
+        boolean isRetry = mustRetry || retryNanos.isPresent() && retryNanos.getAsLong() - System.nanoTime() <= 0;
         SortedMap<String, Instance> all = new TreeMap<>();
         instances.values().forEach(all::putAll);
         hasChanged = false;
         hasWithdrawal = false;
         mustRetry = false;
-        return new State(newest, host, all, isRetry);
+        return new State(Objects.requireNonNull(keys), host, all, isRetry);
     }
 
     synchronized void retry() {

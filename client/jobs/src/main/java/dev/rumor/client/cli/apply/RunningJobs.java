@@ -4,92 +4,173 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.watch.FilePaths;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 
 /// Keeps the running jobs equal to their files. A wrong file never stops a job.
 @NullMarked
 final class RunningJobs implements AutoCloseable {
+
+    /// The time after which a job looks again at everything that it has read from the disk.
+    static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
+
     private final Path path;
     private final NodeOptions node;
     private final Consumer<String> log;
+    private final Turns turns = new Turns();
     private final Map<String, JobThread> threads = new TreeMap<>();
     private final List<ProblemReport> reports = new ArrayList<>();
+    private Map<String, String> reportedErrors = Map.of();
+    private SettledJobs settled;
+    private String readProblem = "";
+    private boolean isClosed;
 
-    RunningJobs(Path path, NodeOptions node, Consumer<String> log) {
+    RunningJobs(Path path, JobList list, NodeOptions node, Consumer<String> log) {
         this.path = path;
         this.node = node;
         this.log = log;
+        settled = new SettledJobs(list);
+        update(list);
     }
 
     static Consumer<String> logOf(Job job, Consumer<String> log) {
         return message -> log.accept(job.name() + ": " + message);
     }
 
-    synchronized void start(JobList list) {
-        update(list, Optional.empty());
-    }
-
-    synchronized void reload() {
-        try {
-            JobList list = JobList.read(path, true, threads.keySet());
-            update(list, checkAtNode(list));
-            log.accept("reloaded after SIGHUP");
-        } catch (RumorException e) {
-            log.accept(e.getMessage() + "; the jobs continue");
+    /// Never returns.
+    ///
+    /// @param hangups gets a permit for each SIGHUP
+    void follow(Semaphore hangups) throws InterruptedException {
+        while (true) {
+            if (hangups.tryAcquire(LOOK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+                readProblem = "";
+                read().ifPresent(this::reload);
+            } else {
+                read().map(settled::add).ifPresent(this::takeChanges);
+            }
         }
     }
 
-    /// Refuses the new version of a job that names a missing tag. Returns the credentials if the node accepts them.
-    private Optional<ConnectOptions> checkAtNode(JobList list) {
+    private Optional<JobList> read() {
         try {
-            LocalHost host = JobRun.host(node);
-            for (Job job : List.copyOf(list.jobs().values())) {
-                JobThread running = threads.get(job.name());
-                if (running != null && !running.job.equals(job)) {
-                    checkTags(job, host, list);
-                }
+            JobList list = JobList.read(path, true, threads.keySet());
+            readProblem = "";
+            return Optional.of(list);
+        } catch (RumorException e) {
+            String problem = e.getMessage() + "; the jobs continue";
+            if (!problem.equals(readProblem)) {
+                log.accept(problem);
             }
-            return Optional.of(node.options());
-        } catch (RumorException | ParameterException e) {
-            log.accept("cannot connect again after SIGHUP: " + e.getMessage());
+            readProblem = problem;
             return Optional.empty();
         }
     }
 
-    private static void checkTags(Job job, LocalHost host, JobList list) {
+    /// The operator has finished all files, so they need not settle.
+    private void reload(JobList list) {
+        settled = new SettledJobs(list);
+        JobList usable = list;
+        Optional<ConnectOptions> credentials = Optional.empty();
         try {
-            job.sources().prefixesOf(host);
-        } catch (RumorException e) {
-            list.jobs().remove(job.name());
-            list.errors().put(job.name(), StepFailure.describe(e));
+            usable = checkTags(list, JobRun.host(node));
+            credentials = Optional.of(node.options());
+        } catch (RumorException | ParameterException e) {
+            log.accept("cannot connect again after SIGHUP: " + e.getMessage());
         }
+        report(Map.of()); // each SIGHUP repeats the errors in the log
+        for (JobThread unchanged : update(usable)) {
+            unchanged.reload(credentials);
+        }
+        log.accept("reloaded after SIGHUP");
     }
 
-    private void update(JobList list, Optional<ConnectOptions> credentials) {
+    private void takeChanges(JobList list) {
+        JobList usable = list;
+        try {
+            if (list.jobs().values().stream().anyMatch(this::replacesRunning)) {
+                usable = checkTags(list, JobRun.host(node));
+            }
+        } catch (RumorException | ParameterException unreachable) {
+            // The new version reports a missing tag when the daemon is back.
+        }
+        usable.jobs().values().stream()
+                .filter(this::replacesRunning)
+                .forEach(job -> logOf(job, log).accept("the job or one of its local files has changed"));
+        update(usable);
+    }
+
+    private boolean replacesRunning(Job job) {
+        JobThread running = threads.get(job.name());
+        return running != null && !running.job.equals(job);
+    }
+
+    /// Refuses the new version of a job that names a missing tag.
+    private JobList checkTags(JobList list, LocalHost host) {
+        JobList usable = new JobList(new TreeMap<>(), new TreeMap<>(list.errors()));
+        list.jobs().forEach((name, job) -> {
+            try {
+                if (replacesRunning(job)) {
+                    job.sources().prefixesOf(host);
+                }
+                usable.jobs().put(name, job);
+            } catch (RumorException e) {
+                usable.errors().put(name, StepFailure.describe(e));
+            }
+        });
+        return usable;
+    }
+
+    /// Returns the jobs that continue.
+    private synchronized List<JobThread> update(JobList list) {
+        List<JobThread> unchanged = new ArrayList<>();
+        if (isClosed) {
+            return unchanged;
+        }
         report(list.errors());
         Map<String, JobThread> before = Map.copyOf(threads);
         before.forEach((name, thread) -> {
             if (list.errors().containsKey(name) || thread.job.equals(list.jobs().get(name))) {
-                thread.reload(credentials);
+                unchanged.add(thread);
             } else {
                 thread.stop();
                 threads.remove(name);
+                logLeftFiles(thread.job, list.jobs().get(name));
             }
         });
         list.jobs()
                 .forEach((name, job) -> threads.computeIfAbsent(
-                        name, any -> new JobThread(job, before.get(name), node, logOf(job, log))));
+                        name, any -> new JobThread(job, before.get(name), node, turns, logOf(job, log))));
+        return unchanged;
     }
 
-    private void report(Map<String, String> errors) {
+    /// The files can be secrets.
+    private void logLeftFiles(Job job, @Nullable Job successor) {
+        Optional<Path> directory = job.target().directory();
+        if (directory.isPresent()
+                && (successor == null || !directory.equals(successor.target().directory()))) {
+            logOf(job, log)
+                    .accept("the files in " + directory.get() + " remain, and "
+                            + directory.get().resolve(FilePaths.RESERVED) + " has copies of them");
+        }
+    }
+
+    private synchronized void report(Map<String, String> errors) {
+        if (errors.equals(reportedErrors)) {
+            return;
+        }
+        reportedErrors = errors;
         reports.forEach(each -> each.set(""));
         reports.clear();
         errors.forEach((name, error) -> {
@@ -103,6 +184,7 @@ final class RunningJobs implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        isClosed = true;
         report(Map.of());
         try {
             for (Thread stopper : threads.values().stream().map(JobThread::stop).toList()) {
