@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,15 @@ final class JobUpdater {
     /// @param failure why the program does not run with the current keys
     /// @param problem also names keys and instances that are left out; empty if there is none
     /// @param isNew whether the keys, or one of these instances, were tried for the first time
-    record Outcome(Optional<CommandGate.Failure> failure, String problem, KeyScope scope, boolean isNew) {}
+    /// @param ignored names a key that would change the files if a manifest listed it; empty if there is none
+    /// @param isInstalled whether the files are made of the given keys. The program can have failed nevertheless
+    record Outcome(
+            Optional<CommandGate.Failure> failure,
+            String problem,
+            KeyScope scope,
+            boolean isNew,
+            String ignored,
+            boolean isInstalled) {}
 
     private final Layers layers;
     private final FileSet files;
@@ -85,8 +95,10 @@ final class JobUpdater {
             renderer.readNames.clear();
             renderer.readPrefixes.clear();
         }
-        ChangeSearch.Result result = search.update(wanted.map(Layers.Merged::keys), instances);
-        Optional<StepFailure> failure = refusal.or(result::failure).or(() -> unsignedRollout(state));
+        ChangeSearch.Result result = search(instances, isNew);
+        Optional<StepFailure> failure = refusal.or(result::failure)
+                .or(() -> emptiedService(instances, result))
+                .or(() -> unsignedRollout(state));
         try {
             if (result.repair().isPresent()) {
                 force(result.repair().get());
@@ -105,7 +117,44 @@ final class JobUpdater {
         boolean omitsMore =
                 !isRetry && !lastOmitted.containsAll(result.omitted().keySet());
         lastOmitted = result.omitted().keySet();
-        return new Outcome(published, problem, scope(), isNew || omitsMore);
+        return new Outcome(published, problem, scope(), isNew || omitsMore, ignored(), isInstalled());
+    }
+
+    private ChangeSearch.Result search(SortedMap<String, Instance> instances, boolean isNew) {
+        Optional<JobData.Keys> keys = wanted.map(Layers.Merged::keys);
+        ChangeSearch.Result result = search.update(keys, instances);
+        if (isNew && keys.isPresent() && emptiedService(instances, result).isPresent()) {
+            // The earlier keys have rejected the instances, and the new ones can be the repair.
+            search.retryKeys();
+            search.retryInstances();
+            return search.update(keys, instances);
+        }
+        return result;
+    }
+
+    /// The files must lead to at least one healthy instance of each service that has one.
+    private Optional<StepFailure> emptiedService(SortedMap<String, Instance> healthy, ChangeSearch.Result result) {
+        Map<String, Instance> installed = search.working == null ? Map.of() : search.working.instances();
+        Set<String> served = healthy.values().stream()
+                .filter(each -> Optional.ofNullable(installed.get(each.key()))
+                        .map(Instance::line)
+                        .equals(Optional.of(each.line())))
+                .map(Instance::service)
+                .collect(Collectors.toSet());
+        return healthy.values().stream()
+                .filter(each -> !served.contains(each.service()))
+                .flatMap(each -> Stream.ofNullable(result.omitted().get(each.key()))
+                        .map(cause -> new StepFailure(
+                                "left out every healthy instance of '" + each.service() + "', such as " + each.key()
+                                        + ": " + cause.reason(),
+                                cause.details,
+                                false)))
+                .findFirst();
+    }
+
+    private boolean isInstalled() {
+        JobData working = search.working;
+        return working != null && wanted.map(Layers.Merged::keys).equals(Optional.of(working.keys()));
     }
 
     private void chooseKeys(KeyState state) {
@@ -120,6 +169,8 @@ final class JobUpdater {
             Layers.Merged merged = layers.merge(state);
             if (working == null) {
                 renderer.requireFiles(merged.keys());
+            } else {
+                layers.requireListed(working.keys(), merged, state);
             }
             noteRollout(state, merged);
             wanted = Optional.of(merged);
@@ -232,9 +283,13 @@ final class JobUpdater {
                 .findFirst()
                 .map(first -> "left out the change of the instance " + first.getKey() + more + ": "
                         + publish(first.getValue()).reason())
-                .or(() -> withheld().stream()
-                        .findFirst()
-                        .map(key -> "ignores '" + key + "', which no manifest lists; sign or delete it"))
+                .orElseGet(this::ignored);
+    }
+
+    private String ignored() {
+        return withheld().stream()
+                .findFirst()
+                .map(key -> "ignores '" + key + "', which no manifest lists; sign or delete it")
                 .orElse("");
     }
 

@@ -4,6 +4,7 @@ import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.watch.KeyState;
 import dev.rumor.client.shared.SignedSets;
+import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ManifestKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -100,6 +102,34 @@ record Layers(Job job, LocalHost host, List<String> prefixes) {
                 .filter(key -> !trusted.containsKey(key) && !ManifestKey.matches(key))
                 .toList();
         return new Merged(new JobData.Keys(values, job.localFiles(), host), overridden, unlisted);
+    }
+
+    /// A signature of an outer prefix hides the manifests of the inner sets. To remove a file, a client deletes its
+    /// key. An undo can also return to a manifest that lacks a key, so stable keys need only leave one file.
+    ///
+    /// @throws RumorException if the manifests no longer list a key that the job has installed
+    void requireListed(JobData.Keys installed, Merged merged, KeyState state) {
+        Predicate<String> isFile = KeyPattern.anyOf(job.patterns());
+        boolean losesAllFiles = installed.values().keySet().stream().anyMatch(isFile)
+                && merged.keys().values().keySet().stream().noneMatch(isFile);
+        if (losesAllFiles || state.writes().staged().keySet().stream().anyMatch(manifests()::contains)) {
+            merged.unlisted().stream()
+                    .filter(key -> !merged.overridden().contains(key) && isDropped(key, installed, merged.keys(), state))
+                    .findFirst()
+                    .ifPresent(key -> {
+                        throw RumorException.failed("the manifest no longer lists '" + key
+                                + "'; sign this key too, or delete it with --prune");
+                    });
+        }
+    }
+
+    private boolean isDropped(String key, JobData.Keys before, JobData.Keys after, KeyState state) {
+        ByteBuffer value = ByteBuffer.wrap(state.values().getOrDefault(key, new byte[0]));
+        return prefixes.stream()
+                .filter(key::startsWith)
+                .map(prefix -> key.substring(prefix.length()))
+                .anyMatch(name -> value.equals(before.values().get(name))
+                        && !value.equals(after.values().get(name)));
     }
 
     /// The tools of Consul create an empty key for each folder.
