@@ -87,7 +87,16 @@ public final class AccessOptions {
 
     /// Gives a scratch file to the owner. This proves that the process may do so, and reveals the numbers of the
     /// user and the group, for which Java has no other API.
-    FileAccess resolve(Path scratch) throws IOException {
+    FileAccess resolve(FileJournal journal) throws IOException {
+        Path scratch = journal.createScratch();
+        try {
+            return resolve(scratch);
+        } finally {
+            Files.delete(scratch);
+        }
+    }
+
+    private FileAccess resolve(Path scratch) throws IOException {
         if (areUsed() && !FileAccess.IS_SUPPORTED) {
             throw RumorException.failed("--mode and --owner need a system with POSIX permissions");
         }
@@ -106,7 +115,7 @@ public final class AccessOptions {
             throw RumorException.failed("cannot give files to '" + chosen.text() + "': " + FileWrites.reason(e)
                     + "; run as root, or omit --owner");
         }
-        FileAccess actual = FileAccess.of(scratch);
+        FileAccess actual = FileAccess.withoutAcl(scratch);
         return new FileAccess(
                 chosen.user() == null ? FileAccess.UNSET : actual.user(),
                 chosen.group() == null ? FileAccess.UNSET : actual.group(),

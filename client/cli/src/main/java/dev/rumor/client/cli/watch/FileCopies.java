@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// A private directory with earlier versions of files, including their owner and permissions.
@@ -20,6 +22,15 @@ record FileCopies(Path directory) {
         Files.createDirectories(directory);
         Files.deleteIfExists(of(path));
         return of(path);
+    }
+
+    /// Also deletes the subdirectories, and the directory itself.
+    void deleteAll() throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
     }
 
     void clear() throws IOException {

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// The state of `rumor watch --write` that survives a restart, in the subdirectory `.rumor-watch`. All maps have
-/// relative paths as their keys.
+/// The state of `rumor watch --write` that survives a restart, in the subdirectory `.rumor-watch`. The maps of files
+/// have the paths of the [FileTree] as their keys.
 ///
 /// Release 0.2 reads the file `last-good`, and would take a new type of line for a file. So all other state is in
 /// the file `notes`.
@@ -41,6 +43,9 @@ final class FileJournal implements AutoCloseable {
     private static final String NO_FILE = "-";
     private static final String ACCESS = "access/";
     private static final String PLANNED = "planned/";
+    private static final String PLANNED_ALL = "planned-all";
+    private static final String NAME = "name/";
+    private static final String DIRECTORY = "directory/";
 
     /// The last good version of the files that the watcher has written.
     final SortedMap<String, byte[]> good = new TreeMap<>();
@@ -48,8 +53,17 @@ final class FileJournal implements AutoCloseable {
     /// The previous content of the other files of the current change; empty if the file did not exist.
     final SortedMap<String, Optional<byte[]>> replaced = new TreeMap<>();
 
-    /// The hashes of the new content of these files.
+    /// The hashes of the new content of the files of the current change.
     final Map<String, String> planned = new HashMap<>();
+
+    /// Releases up to 0.5 have saved only the hashes of the [#replaced] files.
+    boolean hasPlannedAll;
+
+    /// The name of each file that a [FileLayout] has given another path.
+    final Map<String, String> names = new HashMap<>();
+
+    /// The chosen path of each of the [FurtherDirectories], by its real path.
+    final SortedMap<Path, Path> directories = new TreeMap<>();
 
     /// The last known access of files and directories, including deleted ones.
     final Map<String, FileAccess> access = new HashMap<>();
@@ -122,6 +136,10 @@ final class FileJournal implements AutoCloseable {
         }
     }
 
+    boolean isOfJob() {
+        return prefix.startsWith(JOB);
+    }
+
     private void lock() throws IOException {
         boolean isLocked;
         try {
@@ -130,8 +148,8 @@ final class FileJournal implements AutoCloseable {
             isLocked = false;
         }
         if (!isLocked) {
-            throw RumorException.failed((prefix.startsWith(JOB) ? "another job or watcher" : "another rumor watch")
-                    + " is writing to " + directory);
+            throw new DirectoryInUseException(
+                    (isOfJob() ? "another job or watcher" : "another rumor watch") + " is writing to " + directory);
         }
     }
 
@@ -189,6 +207,18 @@ final class FileJournal implements AutoCloseable {
         return files;
     }
 
+    /// The [#names], for a reader like that of [#readGood].
+    static Map<String, String> readNames(Path directory) throws IOException {
+        Properties notes = new Properties();
+        Path file = directory.resolve(FilePaths.RESERVED).resolve("notes");
+        notes.load(new StringReader(Files.notExists(file) ? "" : Files.readString(file)));
+        Map<String, String> names = new HashMap<>();
+        notes.stringPropertyNames().stream()
+                .filter(each -> each.startsWith(NAME))
+                .forEach(each -> names.put(each.substring(NAME.length()), notes.getProperty(each, "")));
+        return names;
+    }
+
     private void loadNotes(String text) throws IOException {
         savedNotes.load(new StringReader(text));
         cursor = savedNotes.getProperty("cursor", "");
@@ -198,6 +228,12 @@ final class FileJournal implements AutoCloseable {
                 access.put(name.substring(ACCESS.length()), FileAccess.decode(value));
             } else if (name.startsWith(PLANNED)) {
                 planned.put(name.substring(PLANNED.length()), value);
+            } else if (name.equals(PLANNED_ALL)) {
+                hasPlannedAll = true;
+            } else if (name.startsWith(NAME)) {
+                names.put(name.substring(NAME.length()), value);
+            } else if (name.startsWith(DIRECTORY)) {
+                directories.put(Path.of(name.substring(DIRECTORY.length())), Path.of(value));
             } else {
                 staged.load(name, value);
                 attempts.load(name, value);
@@ -205,8 +241,29 @@ final class FileJournal implements AutoCloseable {
         }
     }
 
+    /// The files that an undo restores or deletes.
+    SortedSet<String> paths() {
+        SortedSet<String> paths = new TreeSet<>(good.keySet());
+        paths.addAll(replaced.keySet());
+        return paths;
+    }
+
+    /// No later change or undo touches these files.
+    void forget(List<String> paths) throws IOException {
+        paths.forEach(good::remove);
+        paths.forEach(replaced::remove);
+        saveFiles(isChanging ? INCOMPLETE : COMPLETE);
+    }
+
+    /// The caller deletes this new, empty file.
+    Path createScratch() throws IOException {
+        Files.deleteIfExists(own.resolve("scratch"));
+        return Files.createFile(own.resolve("scratch"));
+    }
+
     /// Saves all that is needed to undo a change.
     void begin() throws IOException {
+        hasPlannedAll = true;
         saveNotes();
         saveFiles(INCOMPLETE);
         isChanging = true;
@@ -240,6 +297,11 @@ final class FileJournal implements AutoCloseable {
         notes.setProperty("cursor", cursor);
         access.forEach((path, each) -> notes.setProperty(ACCESS + path, each.encode()));
         planned.forEach((path, hash) -> notes.setProperty(PLANNED + path, hash));
+        if (hasPlannedAll) {
+            notes.setProperty(PLANNED_ALL, "");
+        }
+        names.forEach((path, name) -> notes.setProperty(NAME + path, name));
+        directories.forEach((real, chosen) -> notes.setProperty(DIRECTORY + real, chosen.toString()));
         staged.saveTo(notes);
         attempts.saveTo(notes);
         if (!notes.equals(savedNotes)) {

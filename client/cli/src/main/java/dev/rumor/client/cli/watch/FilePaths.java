@@ -14,7 +14,7 @@ public final class FilePaths {
     /// No key can use this file or directory.
     public static final String RESERVED = ".rumor-watch";
 
-    private static final int MAX_NAME_BYTES = 255;
+    static final int MAX_NAME_BYTES = 255;
 
     /// Returns the values by relative path: the key without the prefix.
     ///

@@ -4,10 +4,13 @@ import dev.rumor.client.RumorException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,29 +19,42 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The [KeyFiles] of a job, which change together or not at all. Any thread can [#close] the set.
+/// [FileLayout] explains the names and the paths of the files.
 @NullMarked
 public final class FileSet implements AutoCloseable {
+    private static final String PREVIOUS = "previous";
+
     private interface Change {
         void run() throws IOException;
     }
 
-    private final AccessOptions access;
+    private final FileLayout chosenLayout;
+
+    /// With the real paths from the time of the opening.
+    private final FileLayout layout;
+
+    private final Map<FileLayout.Rule, FileAccess> access = new ConcurrentHashMap<>();
+    private final FurtherDirectories further;
     private final Consumer<String> log;
     private final FileTree tree;
-
-    /// Hard links to the files that the current change replaces, so that an undo needs no free space.
-    private final FileCopies previous;
 
     /// The files of other programs that the job has replaced since [#forgetOriginals].
     private final FileCopies originals;
 
     private final SortedSet<String> changed = new TreeSet<>();
+
+    /// The contents and the names of the installed files, by path.
     private Map<String, byte[]> wanted = Map.of();
+
+    private Map<String, String> wantedNames = Map.of();
+    private List<String> unusedRules = List.of();
     private volatile FileJournal journal;
     private KeyFiles files;
 
@@ -48,34 +64,74 @@ public final class FileSet implements AutoCloseable {
     private boolean isClosed;
 
     /// Undoes an interrupted change.
-    public FileSet(Path directory, String job, AccessOptions access, Consumer<String> log) throws IOException {
-        this.access = access;
+    public FileSet(FileLayout chosenLayout, String job, Consumer<String> log) throws IOException {
+        this.chosenLayout = chosenLayout;
         this.log = log;
-        journal = FileJournal.open(directory, FileJournal.JOB + job + "/");
+        layout = chosenLayout.resolved();
+        journal = FileJournal.open(chosenLayout.directory(), FileJournal.JOB + job + "/");
         tree = new FileTree(journal.directory, new HashMap<>());
-        previous = new FileCopies(journal.own.resolve("previous"));
         originals = new FileCopies(journal.own.resolve("originals"));
-        files = openFiles();
+        further = new FurtherDirectories(chosenLayout, layout, log);
+        try {
+            resolveAccess();
+            further.openKnown(journal);
+            files = openFiles();
+            further.openWanted(journal);
+        } catch (IOException | RuntimeException e) {
+            further.close();
+            journal.close();
+            throw e;
+        }
+    }
+
+    private void resolveAccess() throws IOException {
+        List<FileLayout.Rule> rules = new ArrayList<>(layout.rules());
+        rules.add(layout.mainRule());
+        for (FileLayout.Rule rule : rules) {
+            access.put(rule, AccessOptions.of(rule.mode(), rule.owner()).resolve(journal));
+        }
+    }
+
+    /// A file at the path of earlier settings keeps its access, because another rule has chosen it.
+    private FileAccess chosenAccess(String path) {
+        String name = wantedNames.getOrDefault(path, lastName(path));
+        return layout.pathOf(name).equals(path)
+                ? access.getOrDefault(layout.ruleOf(name), FileAccess.NONE)
+                : FileAccess.NONE;
+    }
+
+    private String lastName(String path) {
+        return journal.names.getOrDefault(path, path);
     }
 
     private KeyFiles openFiles() throws IOException {
         if (journal.isChanging) {
             moveBack();
-            journal.attempts.failedKeys.addAll(journalPaths());
+            journal.attempts.failedKeys.addAll(journal.paths());
         }
-        return KeyFiles.open(journal, access, log);
+        return KeyFiles.open(journal, this::chosenAccess, log);
     }
 
     /// Reads the files of the job and these further paths, and changes nothing.
     public static Map<String, byte[]> read(Path directory, Set<String> further) throws IOException {
         Set<String> paths = new TreeSet<>(further);
         paths.addAll(FileJournal.readGood(directory).keySet());
-        FileTree tree = new FileTree(directory, new HashMap<>());
+        FileTree tree = new FileTree(FilePaths.real(directory), new HashMap<>());
         Map<String, byte[]> found = new TreeMap<>();
         for (String path : paths) {
             Optional.ofNullable(tree.read(path)).ifPresent(content -> found.put(path, content));
         }
         return found;
+    }
+
+    /// Like [FileLayout#place], with the paths that the job has used last.
+    public static Map<String, byte[]> placeAsInstalled(Path directory, Map<String, byte[]> byName) throws IOException {
+        Map<String, String> names = FileJournal.readNames(directory);
+        Map<String, String> paths = new HashMap<>();
+        FileJournal.readGood(directory).keySet().forEach(path -> paths.put(names.getOrDefault(path, path), path));
+        Map<String, byte[]> byPath = new TreeMap<>();
+        byName.forEach((name, content) -> byPath.put(paths.getOrDefault(name, name), content));
+        return byPath;
     }
 
     public synchronized Path directory() {
@@ -87,21 +143,35 @@ public final class FileSet implements AutoCloseable {
         return journal.own;
     }
 
-    /// Whether the chosen path no longer names the directory of this set. Each change then fails, until the caller
-    /// opens a new set. This method is cheap, and does not wait for a change.
+    /// Whether a chosen path no longer names the directory that this set has opened. Each change then fails, until
+    /// the caller opens a new set. This method is cheap, and does not wait for a change.
     public boolean hasMoved() {
-        return journal.hasMoved();
+        return !whyMoved().isEmpty();
+    }
+
+    private String whyMoved() {
+        if (!chosenLayout.resolved().equals(layout) && !journal.hasMoved()) {
+            return "a directory of the job has become another directory";
+        }
+        return Stream.concat(Stream.of(journal), further.journals().stream())
+                .map(FileJournal::whyMoved)
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private void requireUnmoved() throws IOException {
-        String problem = journal.whyMoved();
+        String problem = whyMoved();
         if (!problem.isEmpty()) {
             throw new IOException(problem);
         }
     }
 
+    /// By name.
     public synchronized Map<String, byte[]> lastGood() {
-        return new TreeMap<>(journal.good);
+        Map<String, byte[]> byName = new TreeMap<>();
+        journal.good.forEach((path, content) -> byName.put(lastName(path), content));
+        return byName;
     }
 
     /// The paths of which the program may have another version than the directory.
@@ -113,12 +183,55 @@ public final class FileSet implements AutoCloseable {
 
     /// See [ChangeTarget#whyOutdated].
     public synchronized Supplier<String> laterEdits() {
-        return new LaterEdits(tree, journal.good)::problem;
+        return new LaterEdits(tree, journal.good, this::chosenAccess)::problem;
     }
 
     /// Writes the files that differ. Call [#commit] or [#restore] next; after an exception, call [#restore].
+    ///
+    /// @param contents by name
     public synchronized void install(Map<String, byte[]> contents) throws IOException {
         ensureOpen();
+        List<String> unused = layout.unusedRules(contents.keySet());
+        unused.stream().filter(each -> !unusedRules.contains(each)).forEach(log);
+        unusedRules = unused;
+        wantedNames = layout.namesByPath(contents.keySet());
+        Map<String, byte[]> byPath = new TreeMap<>();
+        wantedNames.forEach((path, name) -> byPath.put(path, contents.get(name)));
+        noteNewPaths();
+        write(byPath);
+    }
+
+    /// Like [#install], but each file keeps the path that it has, also after a change of the settings.
+    public synchronized void installLastGood() throws IOException {
+        ensureOpen();
+        wantedNames = Map.of();
+        write(new TreeMap<>(journal.good));
+    }
+
+    /// A private file stays private when new settings move it.
+    private void noteNewPaths() throws IOException {
+        Map<String, String> lastPaths = new HashMap<>();
+        journal.good.keySet().forEach(path -> lastPaths.put(lastName(path), path));
+        for (Map.Entry<String, String> each : wantedNames.entrySet()) {
+            if (!journal.good.containsKey(each.getKey())) {
+                noteName(each.getKey(), each.getValue());
+                String last = lastPaths.get(each.getValue());
+                if (last != null && Files.isRegularFile(tree.file(last), LinkOption.NOFOLLOW_LINKS)) {
+                    journal.access.put(each.getKey(), FileAccess.of(tree.file(last)));
+                }
+            }
+        }
+    }
+
+    private void noteName(String path, String name) {
+        if (path.equals(name)) {
+            journal.names.remove(path);
+        } else {
+            journal.names.put(path, name);
+        }
+    }
+
+    private void write(Map<String, byte[]> contents) throws IOException {
         requireUnmoved();
         wanted = contents;
         SortedMap<String, byte[]> values = new TreeMap<>();
@@ -128,6 +241,10 @@ public final class FileSet implements AutoCloseable {
         for (String path : contents.keySet()) {
             if (!journal.good.containsKey(path) && tree.read(path) != null) {
                 Files.copy(tree.file(path), originals.reserve(path), StandardCopyOption.COPY_ATTRIBUTES);
+                // The copy inherits the default ACL of its directory.
+                FileAccess original = FileAccess.of(tree.file(path));
+                new FileAccess(FileAccess.UNSET, FileAccess.UNSET, original.mode(), original.acl())
+                        .applyTo(originals.of(path));
             }
         }
         if (differs) {
@@ -142,7 +259,7 @@ public final class FileSet implements AutoCloseable {
         try {
             return files.prepare(state);
         } catch (IOException e) {
-            for (String path : journalPaths()) {
+            for (String path : journal.paths()) {
                 if (!Arrays.equals(tree.read(path), wanted.get(path))) {
                     throw e;
                 }
@@ -160,12 +277,25 @@ public final class FileSet implements AutoCloseable {
         }
     }
 
+    /// Hard links to the files that the current change replaces, so that an undo needs no free space.
+    private FileCopies previous(String path) {
+        return new FileCopies(
+                further.privateDirectoryFor(journal, tree.file(path)).resolve(PREVIOUS));
+    }
+
+    private void clearPrevious() throws IOException {
+        new FileCopies(journal.own.resolve(PREVIOUS)).clear();
+        for (FileJournal each : further.journals()) {
+            new FileCopies(each.own.resolve(PREVIOUS)).clear();
+        }
+    }
+
     private void linkPrevious() throws IOException {
-        previous.clear();
+        clearPrevious();
         for (String key : files.pendingKeys()) {
             String path = key.substring(journal.prefix.length());
             try {
-                Files.createLink(previous.reserve(path), tree.file(path));
+                Files.createLink(previous(path).reserve(path), tree.file(path));
             } catch (FileSystemException e) {
                 // A new file needs no link, and the journal restores a file of another file system.
                 if (FileWrites.isDiskFull(e)) {
@@ -175,21 +305,18 @@ public final class FileSet implements AutoCloseable {
         }
     }
 
-    private Set<String> journalPaths() {
-        Set<String> paths = new TreeSet<>(journal.good.keySet());
-        paths.addAll(journal.replaced.keySet());
-        return paths;
-    }
-
     private void moveBack() {
-        for (String path : journalPaths()) {
+        tree.forgetMounts();
+        for (String path : journal.paths()) {
             try {
                 byte[] content = tree.read(path);
                 if (Files.exists(FileWrites.temporary(tree.file(path)))) {
                     Files.delete(FileWrites.temporary(tree.file(path)));
                 }
-                if (Files.exists(previous.of(path))) {
-                    Files.move(previous.of(path), tree.file(path), StandardCopyOption.ATOMIC_MOVE);
+                Path link = previous(path).of(path);
+                if (Files.exists(link) && !tree.mounts().isMounted(tree.file(path))) {
+                    new EditedFiles(journal, log).keep(path, content, null);
+                    Files.move(link, tree.file(path), StandardCopyOption.ATOMIC_MOVE);
                 } else if (content != null
                         && Optional.empty().equals(journal.replaced.get(path))
                         && KeyState.hash(content).equals(journal.planned.get(path))) {
@@ -207,6 +334,7 @@ public final class FileSet implements AutoCloseable {
     public synchronized void commit(boolean isConfirmed) throws IOException {
         requireUnmoved();
         finish(() -> {
+            wantedNames.forEach(this::noteName);
             if (journal.isChanging
                     || !unconfirmed().isEmpty()
                     || !journal.good.keySet().containsAll(wanted.keySet())) {
@@ -218,6 +346,8 @@ public final class FileSet implements AutoCloseable {
                 journal.good.putAll(wanted);
                 files.commit();
             }
+            journal.names.keySet().retainAll(journal.good.keySet());
+            further.releaseUnused(journal);
         });
     }
 
@@ -245,13 +375,14 @@ public final class FileSet implements AutoCloseable {
         ensureOpen();
         try {
             change.run();
-            previous.clear();
+            clearPrevious();
         } catch (IOException | RumorException e) {
             mustReopen = true;
             ensureOpen();
             throw e;
         } finally {
             changed.clear();
+            wantedNames = Map.of();
         }
     }
 
@@ -276,11 +407,13 @@ public final class FileSet implements AutoCloseable {
     /// Gives other programs the files back that the job has replaced since [#forgetOriginals].
     public synchronized void restoreOriginals() throws IOException {
         finish(() -> {
-            for (String path : lastGood().keySet()) {
+            tree.forgetMounts();
+            for (String path : List.copyOf(journal.good.keySet())) {
                 Path original = originals.of(path);
                 if (Files.exists(original)) {
-                    tree.read(path);
-                    tree.write(path, Files.readAllBytes(original), FileAccess.of(original));
+                    byte[] content = Files.readAllBytes(original);
+                    new EditedFiles(journal, log).keep(path, tree.read(path), content);
+                    tree.write(path, content, FileAccess.of(original));
                     journal.good.remove(path);
                     changed.add(path);
                 }
@@ -302,6 +435,7 @@ public final class FileSet implements AutoCloseable {
             }
         } finally {
             isClosed = true;
+            further.close();
             journal.close();
         }
     }

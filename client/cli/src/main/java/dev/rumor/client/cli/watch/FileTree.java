@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and changes the files below a directory by their relative paths. It does not follow symbolic links.
+/// Reads and changes the files below a directory by their relative paths, and the further files of a [FileLayout]
+/// by their absolute paths. It does not follow symbolic links.
 @NullMarked
 final class FileTree {
 
     private final Path root;
     private final Map<String, FileAccess> known;
+    private @Nullable FileMounts mounts;
 
     /// @param known the last known access of each path; the path of a directory ends with `/`
     FileTree(Path root, Map<String, FileAccess> known) {
@@ -35,7 +37,7 @@ final class FileTree {
     /// Returns the content, or null if there is no such file. Call this method before you change a path,
     /// because it refuses symbolic links.
     byte @Nullable [] read(String path) throws IOException {
-        Path file = root;
+        Path file = path.startsWith("/") ? Path.of("/") : root;
         for (Path name : Path.of(path)) {
             file = file.resolve(name);
             if (Files.isSymbolicLink(file)) {
@@ -86,7 +88,23 @@ final class FileTree {
         if (Files.isDirectory(file(path), LinkOption.NOFOLLOW_LINKS)) {
             deleteEmptyDirectories(file(path));
         }
-        FileWrites.replace(file(path), content, access);
+        if (Files.isRegularFile(file(path), LinkOption.NOFOLLOW_LINKS) && mounts().isMounted(file(path))) {
+            FileWrites.overwriteOwn(file(path), content, access);
+        } else {
+            FileWrites.replace(file(path), content, access);
+        }
+    }
+
+    FileMounts mounts() {
+        if (mounts == null) {
+            mounts = FileMounts.read(Path.of("/proc"));
+        }
+        return mounts;
+    }
+
+    /// Call this before a series of writes, because a container can start at any time.
+    void forgetMounts() {
+        mounts = null;
     }
 
     /// Deletes nothing if there is a file at any depth.
@@ -102,7 +120,7 @@ final class FileTree {
         }
         Collections.reverse(all);
         for (Path each : all) {
-            known.put(root.relativize(each) + "/", FileAccess.of(each));
+            known.put((each.startsWith(root) ? root.relativize(each) : each) + "/", FileAccess.of(each));
             Files.delete(each);
         }
     }

@@ -31,11 +31,31 @@ public final class FileWrites {
             if (isDiskFull(e) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new FileSystemException(file.toString(), null, reason(e));
             }
-            try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-                access.applyTo(file);
-                write(out, content, file);
-            }
+            overwrite(file, content, access);
         }
+    }
+
+    /// Keeps the inode, so a reader can see a part of the content.
+    private static void overwrite(Path file, byte[] content, FileAccess access) throws IOException {
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            FileAccess before = FileAccess.of(file);
+            if (!access.isMetBy(before)) {
+                // The old and the new content have different readers. The chmod fails first if the file is foreign.
+                Files.setAttribute(file, "unix:mode", before.mode() & 0700, LinkOption.NOFOLLOW_LINKS);
+                out.truncate(0);
+                access.or(before).applyTo(file);
+            }
+            write(out, content, file);
+        }
+    }
+
+    /// Like [#overwrite], also for a file that this user owns but may not write.
+    static void overwriteOwn(Path file, byte[] content, FileAccess access) throws IOException {
+        FileAccess before = FileAccess.withoutAcl(file);
+        if (!Files.isWritable(file)) {
+            new FileAccess(FileAccess.UNSET, FileAccess.UNSET, before.mode() | 0200).applyTo(file);
+        }
+        overwrite(file, content, access.or(before));
     }
 
     /// Atomically replaces a file that only this user may read.

@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -46,10 +47,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private final StagedFiles staged;
     private final FileTree tree;
 
-    /// The access that the options demand.
-    private final FileAccess chosen;
+    private final EditedFiles edits;
 
-    /// The access of a file without a history.
+    /// The access that the options demand for a path.
+    private final Function<String, FileAccess> chosen;
+
+    /// The access of a file without a history and without options.
     private final FileAccess ordinary;
 
     /// The files that the directory should contain, by relative path.
@@ -75,17 +78,17 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     private Set<String> earlierProblems = Set.of();
 
-    private KeyFiles(Path directory, String prefix, AccessOptions options, Consumer<String> log, FileJournal journal)
+    private KeyFiles(FileJournal journal, Function<String, FileAccess> chosen, Consumer<String> log)
             throws IOException {
-        this.prefix = prefix;
+        this.prefix = journal.prefix;
+        this.chosen = chosen;
         this.log = log;
         this.journal = journal;
         staged = journal.staged;
-        tree = new FileTree(directory, journal.access);
-        Path scratch = directory.resolve(FilePaths.RESERVED).resolve("scratch");
-        Files.deleteIfExists(scratch);
-        chosen = options.resolve(Files.createFile(scratch));
-        ordinary = chosen.or(FileAccess.of(scratch));
+        tree = new FileTree(journal.directory, journal.access);
+        edits = new EditedFiles(journal, log);
+        Path scratch = journal.createScratch();
+        ordinary = FileAccess.of(scratch);
         Files.delete(scratch);
     }
 
@@ -94,22 +97,25 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     /// @param log called with a message for each file that cannot follow its key
     /// @throws RumorException if the directory contains the files of another watch
     static KeyFiles open(Path path, String prefix, AccessOptions options, Consumer<String> log) throws IOException {
-        return open(FileJournal.open(path, prefix), options, log);
-    }
-
-    /// The result owns the journal.
-    static KeyFiles open(FileJournal journal, AccessOptions options, Consumer<String> log) throws IOException {
+        FileJournal journal = FileJournal.open(path, prefix);
         try {
-            KeyFiles files = new KeyFiles(journal.directory, journal.prefix, options, log, journal);
-            if (journal.isChanging) {
-                files.wasInterrupted = true;
-                files.undoInterruptedChange();
-            }
-            return files;
+            FileAccess chosen = options.resolve(journal);
+            return open(journal, any -> chosen, log);
         } catch (IOException | RuntimeException e) {
             journal.close();
             throw e;
         }
+    }
+
+    /// The result owns the journal.
+    static KeyFiles open(FileJournal journal, Function<String, FileAccess> chosen, Consumer<String> log)
+            throws IOException {
+        KeyFiles files = new KeyFiles(journal, chosen, log);
+        if (journal.isChanging) {
+            files.wasInterrupted = true;
+            files.undoInterruptedChange();
+        }
+        return files;
     }
 
     private void undoInterruptedChange() throws IOException {
@@ -185,6 +191,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         whyOutdated = Optional.empty();
         keepUnreadable(next.writes());
         wanted = files(next);
+        protectJournal();
         paths.addAll(wanted.keySet());
         paths.addAll(journal.good.keySet());
         paths.removeIf(path -> next.writes().isHidden(prefix + path));
@@ -200,6 +207,17 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    /// The journal has copies of the files, and `chmod -R` opens it together with them.
+    private void protectJournal() {
+        if (wanted.keySet().stream().anyMatch(path -> !chosen.apply(path).equals(FileAccess.NONE))) {
+            try {
+                FileAccess.PRIVATE_DIRECTORY.applyTo(journal.own);
+            } catch (IOException e) {
+                report("cannot give " + journal.own + " the mode 700: " + FileWrites.message(e));
+            }
+        }
     }
 
     /// The file of a key remains when the right for this key is lost, until the operator deletes the file.
@@ -222,7 +240,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     public Supplier<String> whyOutdated() {
         Supplier<String> other = whyOutdated
                 .<Supplier<String>>map(problem -> () -> problem)
-                .orElseGet(() -> new LaterEdits(tree, wanted)::problem);
+                .orElseGet(() -> new LaterEdits(tree, wanted, chosen)::problem);
         return () -> journal.hasMoved() ? whyMoved() : other.get();
     }
 
@@ -269,6 +287,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             return new TreeMap<>(journal.good);
         }
         journal.cursor = state.cursor();
+        if (journal.isOfJob()) {
+            // The FileLayout has checked these paths, which can be absolute.
+            SortedMap<String, byte[]> files = new TreeMap<>();
+            state.values().forEach((key, value) -> files.put(key.substring(prefix.length()), value));
+            return files;
+        }
         return FilePaths.of(prefix, state.values(), (key, problem) -> {
             refusedKeys++;
             // The tools of Consul create an empty key for each folder, and no program misses its file.
@@ -290,7 +314,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         byte[] content = tree.read(path);
         tree.rememberAccess(path);
         boolean isNewValue = good != null && !Arrays.equals(good, value);
-        if (isNewValue || !Arrays.equals(content, value) || !chosen.isMetBy(tree.lastAccess(path))) {
+        if (isNewValue || !Arrays.equals(content, value) || !chosen.apply(path).isMetBy(tree.lastAccess(path))) {
             changed.add(path);
         }
     }
@@ -298,6 +322,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     @Override
     public SortedSet<String> write() throws IOException {
         journal.planned.clear();
+        tree.forgetMounts();
         for (String path : changed) {
             attempt(path, () -> plan(path));
         }
@@ -314,7 +339,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         for (String path : changed) {
             byte[] value = wanted.get(path);
             if (value != null) {
-                attempt(path, () -> tree.write(path, value, chosen.or(tree.lastAccess(path))));
+                attempt(path, () -> tree.write(path, value, chosen.apply(path).or(tree.lastAccess(path))));
             }
         }
         changed.removeAll(blocked);
@@ -346,10 +371,18 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private void plan(String path) throws IOException {
         byte[] content = tree.read(path);
         byte[] value = wanted.get(path);
-        if (value != null && !journal.good.containsKey(path)) {
-            journal.replaced.put(path, Optional.ofNullable(content));
+        if (value != null) {
+            if (journal.good.containsKey(path)) {
+                edits.keep(path, content, value);
+            } else {
+                journal.replaced.put(path, Optional.ofNullable(content));
+            }
             journal.planned.put(path, KeyState.hash(value));
-        } else if (value == null && content != null && !Arrays.equals(content, journal.good.get(path))) {
+            tree.mounts()
+                    .processWithOldVersion(tree.file(path))
+                    .ifPresent(process -> report("the process " + process + " has mounted an earlier version of "
+                            + tree.file(path) + ", and sees no change; restart its container"));
+        } else if (content != null && !Arrays.equals(content, journal.good.get(path))) {
             journal.good.remove(path);
             reportKept(path);
         }
@@ -359,6 +392,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private void release(String path, Version original) throws IOException {
         byte[] content = tree.read(path);
         byte[] wantedContent = original.isOwn() ? null : original.content();
+        edits.keep(path, content, wantedContent);
         if (wantedContent != null) {
             tree.write(path, wantedContent, original.access());
         } else if (content != null) {
@@ -393,7 +427,9 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             }
         }
         if (journal.access.size() > MAX_ORDINARY_ACCESS_ENTRIES) {
-            journal.access.values().removeIf(ordinary::equals);
+            journal.access
+                    .entrySet()
+                    .removeIf(each -> chosen.apply(each.getKey()).or(ordinary).equals(each.getValue()));
         }
         wasInterrupted = false;
         journal.attempts.hasAppliedAny = true;
@@ -409,6 +445,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     }
 
     private void restoreFiles() throws IOException {
+        tree.forgetMounts();
         SortedMap<String, Version> fallbacks = staged.fallbacks();
         SortedMap<String, byte[]> previous = new TreeMap<>(journal.good);
         for (Map.Entry<String, Optional<byte[]>> each : journal.replaced.entrySet()) {
@@ -472,6 +509,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         String planned = journal.planned.get(path);
         if (changed.contains(path) || planned == null || planned.equals(KeyState.hash(content))) {
             tree.rememberAccess(path);
+            edits.keep(path, content, null);
             Files.delete(tree.file(path));
             hasRestoredAny = true;
         } else {
@@ -482,6 +520,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     @Override
     public void repair() throws IOException {
         if (staged.fallbacks().isEmpty()) {
+            tree.forgetMounts();
             restoreAll(journal.good);
         } else {
             journal.begin();
@@ -498,11 +537,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private void restoreFile(String path, byte[] previous) throws IOException {
         byte[] content = tree.read(path);
         // The options may have opened a private file, and must not expose its previous content.
-        if (chosen.equals(FileAccess.NONE)) {
+        if (chosen.apply(path).equals(FileAccess.NONE)) {
             tree.rememberAccess(path);
         }
-        FileAccess actual = content == null ? chosen : FileAccess.of(tree.file(path));
+        FileAccess actual = content == null ? chosen.apply(path) : FileAccess.of(tree.file(path));
         if (!Arrays.equals(content, previous) || !tree.lastAccess(path).isMetBy(actual)) {
+            edits.keep(path, content, previous);
             tree.write(path, previous, tree.lastAccess(path).or(actual));
             hasRestoredAny = true;
         }

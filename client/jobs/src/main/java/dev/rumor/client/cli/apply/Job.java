@@ -2,6 +2,7 @@ package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.watch.FileLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The settings of one job, see `docs/reference/jobs.md`. Equal jobs do the same.
@@ -51,7 +53,22 @@ record Job(
     }
 
     /// An empty `mode` or `owner` chooses nothing.
-    record Target(Optional<Path> directory, String mode, String owner) {}
+    ///
+    /// @param directory the main directory, which identifies the job
+    record Target(Optional<Path> directory, String mode, String owner, List<FileLayout.Rule> rules) {
+
+        /// @param main the [#directory], or the path that replaces an absent one
+        FileLayout layout(Path main) {
+            return new FileLayout(main, mode, owner, rules);
+        }
+
+        /// Begins with the main directory.
+        List<Path> directories() {
+            return Stream.concat(directory.stream(), rules.stream().flatMap(rule -> rule.directory().stream()))
+                    .distinct()
+                    .toList();
+        }
+    }
 
     record Commands(
             Optional<String> check,

@@ -150,7 +150,8 @@ final class JobFile {
         return new Job.Target(
                 directory,
                 text("mode").orElse(hasSecrets ? "600" : ""),
-                text("owner").orElse(""));
+                text("owner").orElse(""),
+                List.of());
     }
 
     private Job.Commands commands() {

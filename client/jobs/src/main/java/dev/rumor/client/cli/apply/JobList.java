@@ -33,7 +33,7 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, String> errors) {
         for (Path file : files) {
             try {
                 Job job = new JobFile(file, runsHere).parse(name(file), runsHere ? directories : Map.of());
-                job.target().directory().ifPresent(directory -> directories.put(directory, job.name()));
+                job.target().directories().forEach(directory -> directories.put(directory, job.name()));
                 list.jobs.put(job.name(), job);
             } catch (RumorException e) {
                 list.errors.put(name(file), file + ": " + e.getMessage());

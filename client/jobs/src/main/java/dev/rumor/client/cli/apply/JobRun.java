@@ -10,7 +10,6 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.NodeOptions;
-import dev.rumor.client.cli.watch.AccessOptions;
 import dev.rumor.client.cli.watch.ApplyStatus;
 import dev.rumor.client.cli.watch.CommandGate;
 import dev.rumor.client.cli.watch.FileSet;
@@ -55,7 +54,7 @@ final class JobRun implements AutoCloseable {
         Job.Target target = job.target();
         Path directory =
                 target.directory().isPresent() ? target.directory().get() : Files.createTempDirectory("rumor-job");
-        files = new FileSet(directory, job.name(), AccessOptions.of(target.mode(), target.owner()), log);
+        files = new FileSet(target.layout(directory), job.name(), log);
     }
 
     static LocalHost host(NodeOptions node) {
@@ -140,7 +139,7 @@ final class JobRun implements AutoCloseable {
             throws InterruptedException {
         while (!opened.awaitWork(pauseEndNanos, retryNanos, RunningJobs.LOOK_INTERVAL)) {
             // An idle job does not create a missing directory, because a release tool may be about to replace it.
-            if (job.target().directory().map(Files::isDirectory).orElse(true) && files.hasMoved()) {
+            if (job.target().directories().stream().allMatch(Files::isDirectory) && files.hasMoved()) {
                 return false;
             }
         }

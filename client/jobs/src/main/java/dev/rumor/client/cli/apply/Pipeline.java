@@ -23,6 +23,10 @@ final class Pipeline implements ChangeSearch.Steps {
     private static final long FIRST_CONFIRM_PAUSE_MILLIS = 50;
     private static final long MAX_CONFIRM_PAUSE_MILLIS = 1_000;
 
+    private interface Installation {
+        void run() throws IOException;
+    }
+
     private final Job job;
     private final Renderer renderer;
     private final FileSet files;
@@ -30,6 +34,7 @@ final class Pipeline implements ChangeSearch.Steps {
     private final Consumer<String> log;
     private final LongPredicate pause;
     private long pauseEndNanos = System.nanoTime();
+    private boolean defersReload;
 
     /// @param connection see [ChangeCommand#connection]
     /// @param pause see [JobSources#awaitTurn]
@@ -49,6 +54,11 @@ final class Pipeline implements ChangeSearch.Steps {
         environment.put("RUMOR_DIRECTORY", files.directory().toString());
     }
 
+    /// For a program that has not started: files that pass `check` stay, and the next run of the job reloads.
+    void deferReload() {
+        defersReload = true;
+    }
+
     /// When the next change may begin.
     long pauseEndNanos() {
         return pauseEndNanos;
@@ -57,26 +67,27 @@ final class Pipeline implements ChangeSearch.Steps {
     @Override
     public void apply(JobData data, boolean mustCheck) throws StepFailure {
         Renderer.Rendered rendered = renderer.render(data);
-        apply(rendered.files(), rendered.revision(), mustCheck);
+        apply(() -> files.install(rendered.files()), rendered.revision(), mustCheck);
     }
 
     /// @param revision empty if it is unknown, so that nothing can be confirmed
-    private void apply(Map<String, byte[]> contents, String revision, boolean mustCheck) throws StepFailure {
+    private void apply(Installation installation, String revision, boolean mustCheck) throws StepFailure {
         environment.put("RUMOR_REVISION", revision);
         try {
-            files.install(contents);
+            installation.run();
             int changed = files.unconfirmed().size();
             if (changed > 0 || mustCheck) {
                 run("check", job.commands().check());
             }
-            if (changed > 0) {
+            boolean reloads = changed > 0 && !defersReload;
+            if (reloads) {
                 reload();
                 if (!revision.isEmpty()) {
                     confirm();
                 }
             }
-            files.commit(true);
-            if (changed > 0 && !revision.isEmpty()) {
+            files.commit(!defersReload);
+            if (reloads && !revision.isEmpty()) {
                 log.accept((mustCheck ? "recovered from a failure with" : "applied") + " revision " + revision
                         + ", which changes " + changed + (changed == 1 ? " file" : " files"));
             }
@@ -104,7 +115,7 @@ final class Pipeline implements ChangeSearch.Steps {
     @Override
     public void reloadPrevious() throws StepFailure {
         if (!files.unconfirmed().isEmpty()) {
-            apply(files.lastGood(), "", false);
+            apply(files::installLastGood, "", false);
         }
     }
 

@@ -160,8 +160,10 @@ final class RunningJobs implements AutoCloseable {
         Optional<Path> directory = job.target().directory();
         if (directory.isPresent()
                 && (successor == null || !directory.equals(successor.target().directory()))) {
+            List<String> left =
+                    job.target().directories().stream().map(Path::toString).toList();
             logOf(job, log)
-                    .accept("the files in " + directory.get() + " remain, and "
+                    .accept("the files in " + String.join(", ", left) + " remain, and "
                             + directory.get().resolve(FilePaths.RESERVED) + " has copies of them");
         }
     }

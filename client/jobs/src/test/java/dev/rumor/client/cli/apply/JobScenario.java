@@ -5,7 +5,6 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.cli.watch.AccessOptions;
 import dev.rumor.client.cli.watch.CommandGate;
 import dev.rumor.client.cli.watch.FileSet;
 import dev.rumor.client.cli.watch.KeyState;
@@ -112,7 +111,7 @@ abstract class JobScenario {
     String update() throws IOException {
         if (files == null) {
             Job job = job();
-            files = new FileSet(file(""), "job", AccessOptions.of(job.target().mode(), ""), log::add);
+            files = new FileSet(job.target().layout(file("")), "job", log::add);
             updater = new JobUpdater(new Layers(job, HOST), files, Map.of(), nanos -> true, log::add);
         }
         outcome = updater.update(state(), new TreeMap<>(instances), false);
