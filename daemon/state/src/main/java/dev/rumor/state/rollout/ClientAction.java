@@ -21,7 +21,9 @@ public record ClientAction(Kind kind, Optional<Attributes.Author> author) {
         PROMOTE,
         ABORT,
         RESUME,
-        UNDO
+        UNDO,
+        /// A later deployment has covered the keys of this failed rollout. Clients do not see it as an action.
+        CORRECT
     }
 
     /// Reads an entry of a rollout. Empty for the plan, and for the steps that members take by themselves.

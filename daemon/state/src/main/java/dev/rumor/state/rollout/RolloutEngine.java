@@ -356,6 +356,16 @@ public final class RolloutEngine {
         });
     }
 
+    /// The writes of [#undo], which this method does not prepare. Empty if the rollout cannot be undone.
+    public List<Draft> earlierValues(String id) {
+        Rollout rollout = index.find(id);
+        return rollout == null || !rollout.isUndoable()
+                ? List.of()
+                : rollout.definition.items().stream()
+                        .map(item -> Draft.put(item.key(), item.base().value()))
+                        .toList();
+    }
+
     /// Writes the values from before a completed rollout, in one plain write.
     public Preparation undo(String id, Attributes by) {
         Rollout rollout = index.find(id);
