@@ -58,6 +58,7 @@ final class JobUpdater {
 
     private Optional<StepFailure> refusal = Optional.empty();
     private boolean hasProblem;
+    private boolean defersReload;
     private Set<String> lastOmitted = Set.of();
 
     JobUpdater(
@@ -75,6 +76,12 @@ final class JobUpdater {
 
     String savedCursor() {
         return saved.cursor();
+    }
+
+    /// See [Pipeline#deferReload]. The saved data remains, so the next run can return to it if the program fails.
+    void deferReload() {
+        defersReload = true;
+        pipeline.deferReload();
     }
 
     long pauseEndNanos() {
@@ -107,7 +114,9 @@ final class JobUpdater {
                     && failure.filter(each -> each.wasReloaded).isPresent()) {
                 keepRevert(state);
             }
-            saved.save(search.working, state.cursor());
+            if (!defersReload) {
+                saved.save(search.working, state.cursor());
+            }
         } catch (IOException | StepFailure e) {
             failure = failure.or(() -> Optional.of(new StepFailure(StepFailure.describe(e))));
         }
