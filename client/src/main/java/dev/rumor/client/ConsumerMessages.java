@@ -28,6 +28,7 @@ public final class ConsumerMessages {
                 .addAllTopics(options.topics().patterns());
         request.getConsumerBuilder()
                 .setName(options.name())
+                .setFile(options.file())
                 .setExpiryMs(options.expiry().map(Duration::toMillis).orElse(0L))
                 .setConnection(connection);
         return request;
@@ -68,7 +69,7 @@ public final class ConsumerMessages {
                         each.getName(),
                         each.getClient(),
                         List.copyOf(each.getTopicsList()),
-                        parse(each.getState(), ConsumerStatus.State.UNKNOWN),
+                        state(each.getState()),
                         each.getDescription(),
                         each.hasLag() ? OptionalLong.of(each.getLag()) : OptionalLong.empty(),
                         each.hasLastFailure() ? Optional.of(fromProtobuf(each.getLastFailure())) : Optional.empty(),
@@ -83,9 +84,20 @@ public final class ConsumerMessages {
                 Instant.ofEpochMilli(failure.getTimeMs()));
     }
 
+    /// Returns the name of a consumer, or that of a job with its prefix.
+    ///
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static String checkRemovedName(String name) {
+        return name.startsWith(JobStatus.PREFIX) ? name : ConsumerOptions.checkName(name);
+    }
+
     /// @param millis 0 for none
     public static Optional<Duration> expiry(long millis) {
         return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    public static ConsumerStatus.State state(String label) {
+        return parse(label, ConsumerStatus.State.UNKNOWN);
     }
 
     public static ConsumerResult.State resultState(String label) {

@@ -15,8 +15,9 @@ import org.jspecify.annotations.NullMarked;
 /// @param topics the client needs the right `read` for all of them
 /// @param from where a new consumer starts: `now`, `start` or a cursor. An existing one ignores it
 /// @param expiry the daemon removes the consumer when it has been stopped for this time: 1 s to 36,500 days
+/// @param file the job file of `rumor apply` that defines the consumer; empty for any other consumer
 @NullMarked
-public record ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry) {
+public record ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry, String file) {
 
     /// The maximum number of consumers of one daemon.
     public static final int MAX_PER_DAEMON = 128;
@@ -24,12 +25,21 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
     /// The maximum number of consumers that one client name has on one daemon.
     public static final int MAX_PER_CLIENT = 64;
 
+    private static final int MAX_PATH_CHARACTERS = 4_096;
+
     /// @throws IllegalArgumentException with a sentence for the user
     public ConsumerOptions {
         checkName(name);
         Arguments.required(topics, "topics");
         Arguments.required(from, "from");
         Arguments.required(expiry, "expiry").ifPresent(ConsumerOptions::checkExpiry);
+        if (Arguments.required(file, "file").length() > MAX_PATH_CHARACTERS) {
+            throw new IllegalArgumentException("the path of a job file has at most 4,096 characters");
+        }
+    }
+
+    public ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry) {
+        this(name, topics, from, expiry, "");
     }
 
     /// A consumer that starts now, and never expires.
@@ -61,10 +71,10 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
     }
 
     public ConsumerOptions from(String start) {
-        return new ConsumerOptions(name, topics, start, expiry);
+        return new ConsumerOptions(name, topics, start, expiry, file);
     }
 
     public ConsumerOptions expiry(Duration time) {
-        return new ConsumerOptions(name, topics, from, Optional.of(Arguments.required(time, "time")));
+        return new ConsumerOptions(name, topics, from, Optional.of(Arguments.required(time, "time")), file);
     }
 }

@@ -11,26 +11,39 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
 
     /// Whether there is a consumer, and each one has handled the record.
     public boolean isHandled() {
-        return !consumers.isEmpty() && unhandled().isEmpty();
+        return areHandled(consumers);
+    }
+
+    /// Like [#isHandled], for the results of [RumorClient#awaitJobs].
+    public static boolean areHandled(List<ConsumerResult> results) {
+        return !results.isEmpty() && unhandled(results).isEmpty();
     }
 
     public List<ConsumerResult> unhandled() {
-        return consumers.stream()
+        return unhandled(consumers);
+    }
+
+    public static List<ConsumerResult> unhandled(List<ConsumerResult> results) {
+        return results.stream()
                 .filter(each -> each.state() != ConsumerResult.State.HANDLED)
                 .toList();
     }
 
     /// The number of hosts that have a consumer of the record.
     public int hosts() {
-        return countHosts(consumers);
+        return hosts(consumers);
+    }
+
+    public static int hosts(List<ConsumerResult> results) {
+        return (int) results.stream().map(ConsumerResult::host).distinct().count();
     }
 
     /// The number of hosts on which each consumer has handled the record.
     public int handledHosts() {
-        return hosts() - countHosts(unhandled());
+        return handledHosts(consumers);
     }
 
-    private static int countHosts(List<ConsumerResult> results) {
-        return (int) results.stream().map(ConsumerResult::host).distinct().count();
+    public static int handledHosts(List<ConsumerResult> results) {
+        return hosts(results) - hosts(unhandled(results));
     }
 }

@@ -8,6 +8,7 @@ import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.client.wire.RolloutVerb;
+import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogReply;
@@ -34,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -393,6 +395,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Removes a consumer of this client, or as an admin any consumer. Returns the members that had it, and fails if
     /// one can still have it.
     ///
+    /// @param name of a consumer, or [JobStatus#PREFIX] and the name of a stopped job
     /// @param host as in [#consumers]
     public List<String> removeConsumer(String name, String host) {
         ClientRequest.Builder request = ClientRequest.newBuilder();
@@ -402,6 +405,52 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return List.copyOf(consumerRequest(request, AnsweredCase.REMOVE_CONSUMER)
                 .getRemoveConsumer()
                 .getHostsList());
+    }
+
+    /// Returns the jobs of `rumor apply` whose keys this client may get or set, sorted by host and name.
+    ///
+    /// @param host as in [#consumers]
+    public List<JobStatus> jobs(String host) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getJobsBuilder().setHost(Arguments.required(host, "host"));
+        return JobMessages.fromProtobuf(
+                consumerRequest(request, AnsweredCase.JOBS).getJobs());
+    }
+
+    /// Waits until each job that uses one of these keys has applied the values that the daemon has now, or has
+    /// failed. Returns the result of each such job, also after the time limit.
+    ///
+    /// ```java
+    /// client.set("web/timeout", "30s".getBytes(UTF_8));
+    /// List<ConsumerResult> results = client.awaitJobs(List.of("web/timeout"), Duration.ofMinutes(1));
+    /// ```
+    ///
+    /// @param within 1 ms to 24 h
+    public List<ConsumerResult> awaitJobs(Collection<String> keys, Duration within) {
+        return awaitJobs(JobMessages.toProtobuf(Arguments.required(keys, "keys")), within);
+    }
+
+    /// Like [#awaitJobs], for all keys with a prefix.
+    public List<ConsumerResult> awaitJobsOfPrefix(String prefix, Duration within) {
+        return awaitJobs(AwaitJobsRequest.newBuilder().setPrefix(Arguments.required(prefix, "prefix")), within);
+    }
+
+    private List<ConsumerResult> awaitJobs(AwaitJobsRequest.Builder keys, Duration within) {
+        keys.setWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
+        ClientRequest.Builder request = ClientRequest.newBuilder().setAwaitJobs(keys);
+        Duration limit = within.plus(RequestLimits.MAX_WAIT);
+        return ConsumerMessages.fromProtobuf(
+                VersionExchange.requiring("consumers", address, () -> request(request, limit, AnsweredCase.AWAIT_JOBS))
+                        .getAwaitJobs());
+    }
+
+    /// Makes the daemon forget the jobs of this client that these files no longer define. Returns false if one of them
+    /// is still connected, and so remains. This method is internal, and can change in any release.
+    public boolean retainJobs(JobFiles files) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setRetainJobs(JobMessages.toProtobuf(files));
+        return consumerRequest(request, AnsweredCase.RETAIN_JOBS)
+                .getRetainJobs()
+                .getComplete();
     }
 
     private ClientReply consumerRequest(ClientRequest.Builder request, AnsweredCase expected) {

@@ -29,6 +29,7 @@ public final class WatchReporter implements AutoCloseable {
     private volatile @Nullable Connection connection;
     private boolean isOpen;
     private volatile boolean isJob;
+    private volatile @Nullable JobReport job;
 
     /// @param name describes the watch in a finding
     /// @param problem returns why the values are not applied, or an empty string. It is called on other threads:
@@ -95,6 +96,13 @@ public final class WatchReporter implements AutoCloseable {
         return watch;
     }
 
+    /// Makes the daemon remember the job, and reports its result. Call it before [#openJob], and after each change.
+    /// This method is internal, and can change in any release.
+    public void describeJob(JobReport report) {
+        job = report;
+        reportNow();
+    }
+
     /// Call this when the problem may have changed. It does not block.
     public void reportNow() {
         changes.release();
@@ -127,6 +135,7 @@ public final class WatchReporter implements AutoCloseable {
                 .setName(name)
                 .setProblem(problem.get())
                 .setJob(isJob);
+        Optional.ofNullable(job).map(JobMessages::toProtobuf).ifPresent(report::setJobReport);
         try {
             target.send(List.of(ClientRequest.newBuilder().setWatcher(report).build()));
         } catch (IOException lost) {

@@ -38,7 +38,8 @@ public final class ConsumerMapper {
                 request.getConsumer().getName(),
                 topics(request),
                 request.getAfter(),
-                ConsumerMessages.expiry(request.getConsumer().getExpiryMs()));
+                ConsumerMessages.expiry(request.getConsumer().getExpiryMs()),
+                request.getConsumer().getFile());
     }
 
     /// @throws IllegalArgumentException with a sentence for the user

@@ -39,5 +39,7 @@ public interface Consumers {
 
     /// Returns the members that have removed the consumer, and fails if one can still have it. Only an admin can remove
     /// the consumer of another client.
+    ///
+    /// @param name can also be [dev.rumor.client.JobStatus#PREFIX] and the name of a stopped job
     CompletableFuture<List<String>> remove(String name, String host);
 }

@@ -149,6 +149,8 @@ public interface Session {
 
     Consumers consumers();
 
+    Jobs jobs();
+
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not have the record.
     CompletableFuture<ReceivedRecord> record(RecordId id);
 

@@ -197,15 +197,18 @@ public final class ClusterConsumers {
             if (silent.isEmpty()) {
                 done.succeeded(hosts);
             } else {
-                done.failed(new NodeException(
-                        ErrorCode.OUTCOME_UNKNOWN,
-                        "the consumer '" + name + "' "
-                                + (removed.isEmpty() ? "" : "was removed on " + ReaderText.abridge(removed) + ", but ")
-                                + "can remain on " + ReaderText.abridge(silent)
-                                + ": a host removes its consumers itself, so it must be present"
-                                + " and have a working disk; try again, or evict a lost member"));
+                done.failed(incompleteRemoval("the consumer '" + name + "'", removed, silent));
             }
         });
+    }
+
+    static NodeException incompleteRemoval(String subject, List<String> removed, List<String> silent) {
+        return new NodeException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                subject + " " + (removed.isEmpty() ? "" : "was removed on " + ReaderText.abridge(removed) + ", but ")
+                        + "can remain on " + ReaderText.abridge(silent)
+                        + ": a host removes its consumers itself, so it must be present"
+                        + " and have a working disk; try again, or evict a lost member");
     }
 
     /// @param done receives the consumers of each member that has answered

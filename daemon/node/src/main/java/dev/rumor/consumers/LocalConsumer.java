@@ -333,7 +333,11 @@ final class LocalConsumer {
     }
 
     private String since(long millis) {
-        return Quantity.format(Duration.ofSeconds(Math.max(1, (now() - millis) / 1_000)));
+        return roughly(Duration.ofMillis(now() - millis));
+    }
+
+    static String roughly(Duration time) {
+        return Quantity.format(Duration.ofSeconds(Math.max(1, time.toSeconds())));
     }
 
     private static String withReason(String state, String reason) {

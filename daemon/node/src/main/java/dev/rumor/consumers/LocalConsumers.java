@@ -4,7 +4,9 @@ import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.JobFiles;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.host.records.LogHolder;
 import dev.rumor.host.records.ReaderStart;
@@ -191,7 +193,13 @@ public final class LocalConsumers implements LogHolder {
         long now = context.clock().getAsLong();
         boolean readsEarlier = !options.from().equals(ReadOptions.now().from());
         var entry = new ConsumerEntry(
-                ThreadLocalRandom.current().nextLong(), client, options.topics(), options.expiry(), now, readsEarlier);
+                ThreadLocalRandom.current().nextLong(),
+                client,
+                options.topics(),
+                options.expiry(),
+                now,
+                readsEarlier,
+                options.file());
         // A cursor can be ahead of this node. The consumer never gets the records in between.
         Map<Origin, Long> began = context.subscriptions().old().ends();
         start.position().forEach((origin, number) -> began.merge(origin, number, Math::max));
@@ -223,6 +231,19 @@ public final class LocalConsumers implements LogHolder {
                         .thenApply(String::isEmpty)
                         .completeOnTimeout(false, MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(false);
+    }
+
+    /// Removes the stopped consumers of a client whose job files are gone. The result is false if one is connected.
+    public CompletableFuture<Boolean> retain(String client, JobFiles files) {
+        List<LocalConsumer> gone = all().stream()
+                .filter(each -> each.entry().client().equals(client)
+                        && files.lacksHandler(each.entry().file()))
+                .toList();
+        CompletableFuture<?>[] removals = gone.stream()
+                .filter(each -> each.status("").state() == ConsumerStatus.State.STOPPED)
+                .map(each -> remove(each, "because its job file is gone"))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(removals).thenApply(_ -> removals.length == gone.size());
     }
 
     /// Fails if the consumer remains.

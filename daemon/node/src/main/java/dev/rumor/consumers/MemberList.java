@@ -30,6 +30,11 @@ record MemberList(SortedMap<String, MemberStatus> byName) {
         return status != null && MemberQueries.canAnswer(status);
     }
 
+    boolean isBeforeRelease06(String host) {
+        MemberStatus status = byName.get(host);
+        return status != null && !Question.Topic.HANDLING.isKnownTo(status.member());
+    }
+
     /// The description of a consumer whose host has not answered.
     String describeSilence(String host) {
         return canAnswer(host) ? "unknown: the host has not answered" : "unknown: the host is absent";
@@ -37,10 +42,8 @@ record MemberList(SortedMap<String, MemberStatus> byName) {
 
     /// @throws NodeException if a member would not answer questions about consumers
     MemberList requireRelease06() {
-        List<String> older = byName.values().stream()
-                .filter(each -> !Question.Topic.HANDLING.isKnownTo(each.member()))
-                .map(each -> each.member().name())
-                .toList();
+        List<String> older =
+                byName.keySet().stream().filter(this::isBeforeRelease06).toList();
         if (!older.isEmpty()) {
             throw new NodeException(
                     ErrorCode.NEEDS_UPGRADE,

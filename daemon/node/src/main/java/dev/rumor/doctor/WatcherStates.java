@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The last report of each watcher that is connected to this node. The limit for clients also limits their number. Any
 /// thread can use this class.
 public final class WatcherStates {
-    static final String KIND = "watcher";
+    public static final String KIND = "watcher";
     static final Duration MAX_SILENCE = Duration.ofMinutes(1);
     private static final int MAX_CHARACTERS = 200;
     private static final int MAX_JOB_CHARACTERS = 300;
@@ -34,6 +35,7 @@ public final class WatcherStates {
     private final Set<Reporter> open = ConcurrentHashMap.newKeySet();
     private final String member;
     private final LongSupplier nanos;
+    private volatile Supplier<List<Finding>> ofJobs = List::of;
 
     WatcherStates(String member, LongSupplier nanos) {
         this.member = member;
@@ -47,11 +49,18 @@ public final class WatcherStates {
         return watcher;
     }
 
+    /// @param findings those of the jobs that are not connected; any thread can call it
+    public void setJobFindings(Supplier<List<Finding>> findings) {
+        ofJobs = findings;
+    }
+
     List<Finding> findings() {
         removeExpired();
-        return Stream.concat(
+        return Stream.of(
                         open.stream().flatMap(each -> each.finding().stream()),
-                        interruptions.values().stream().map(Interruption::finding))
+                        interruptions.values().stream().map(Interruption::finding),
+                        ofJobs.get().stream())
+                .flatMap(each -> each)
                 .sorted(Comparator.comparing(Finding::message))
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.consumers.ConsumersFeature;
+import dev.rumor.consumers.JobsFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.LoopQueryHost;
@@ -88,6 +89,9 @@ final class NodeAssembly {
         ConsumersFeature consumers = new ConsumersFeature(
                 host, name, keys.owned(), queries, options.services().dataDir(), log);
         doctor.addFindings(consumers::findings);
+        JobsFeature jobs = new JobsFeature(host, name, keys, queries, log);
+        doctor.watchers().setJobFindings(jobs.local()::findings);
+        rollouts.localUsers().setStoppedJobs(jobs.local()::stopped);
         rollouts.connect(keys, services, queries);
         loadUsers(rollouts, keys, started);
 
@@ -100,6 +104,7 @@ final class NodeAssembly {
         accessFeature.ifPresent(features::add);
         features.add(services);
         features.add(consumers);
+        features.add(jobs);
         features.addAll(further.apply(host));
 
         NodeRequests api = new NodeRequests(
@@ -110,6 +115,7 @@ final class NodeAssembly {
                 services,
                 rollouts,
                 consumers,
+                jobs,
                 doctor,
                 access,
                 security,

@@ -6,6 +6,7 @@ import dev.rumor.api.Consumers;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.Jobs;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
@@ -244,6 +245,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
+    public Jobs jobs() {
+        return new JobRequests(this);
+    }
+
+    @Override
     public CompletableFuture<ReceivedRecord> record(RecordId id) {
         return query(answer -> records.find(id, answer), maxWait);
     }
@@ -294,10 +300,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public Optional<WatcherState> openWatcherState(String name, boolean repeats, boolean isJob) {
+        return mayWatch() ? Optional.of(parts.doctor().watchers().open(name, repeats, isJob)) : Optional.empty();
+    }
+
+    boolean mayWatch() {
         Rights rights = keys.client().rights();
-        return rights.watchDenial("").isEmpty() || rights.discoverDenial("").isEmpty()
-                ? Optional.of(parts.doctor().watchers().open(name, repeats, isJob))
-                : Optional.empty();
+        return rights.watchDenial("").isEmpty() || rights.discoverDenial("").isEmpty();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
+import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
@@ -51,7 +52,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         session.keys.whenReadable("", answer, () -> answer.runOnLoop(action));
     }
 
-    private <T> CompletableFuture<T> ask(Consumer<Answer<T>> question) {
+    <T> CompletableFuture<T> ask(Consumer<Answer<T>> question) {
         return session.start(answer -> {
             cluster().admit(answer, false);
             whenConsumersAreKnown(answer, () -> question.accept(answer));
@@ -157,6 +158,9 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     @Override
     public CompletableFuture<List<String>> remove(String name, String host) {
+        if (name.startsWith(JobStatus.PREFIX)) {
+            return new JobRequests(session).remove(name.substring(JobStatus.PREFIX.length()), host);
+        }
         return ask(answer ->
                 cluster().remove(Checks.parse(() -> ConsumerOptions.checkName(name)), host, this::mayRemove, answer));
     }

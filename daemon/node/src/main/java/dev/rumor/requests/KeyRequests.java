@@ -308,14 +308,24 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
     // --- watchers
 
     void watch(String prefix, String cursor, boolean follows, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
-        watch(List.of(prefix), cursor, follows, usesSuffixes, notes(), answer);
+        watch(List.of(prefix), cursor, follows, watcher -> useSuffixes(watcher, usesSuffixes), notes(), answer);
     }
 
     void watch(JobWatch job, String cursor, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
         ReadNotes notes = mode.isInspecting()
                 ? ReadNotes.NONE
                 : parts.rollouts().localUsers().notesOf(clientName(), client, job);
-        watch(job.prefixes(), cursor, true, usesSuffixes, notes, answer);
+        Consumer<KeyWatcher> configure = watcher -> {
+            useSuffixes(watcher, usesSuffixes);
+            watcher.markAsJob();
+        };
+        watch(job.prefixes(), cursor, true, configure, notes, answer);
+    }
+
+    private static void useSuffixes(KeyWatcher watcher, boolean isAccepted) {
+        if (isAccepted) {
+            watcher.useSuffixes();
+        }
     }
 
     /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
@@ -323,7 +333,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
             List<String> prefixes,
             String cursor,
             boolean follows,
-            boolean usesSuffixes,
+            Consumer<KeyWatcher> configure,
             ReadNotes notes,
             Answer<Batches<KeyBatch>> answer) {
         Rights rights = client.rights();
@@ -332,9 +342,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, ReadM
         Map<Origin, Long> position = cursor.isEmpty() || isRestored ? Map.of() : cursor(cursor);
         KeyWatcher watcher =
                 keys().watchers().create(prefixes, cursor.isEmpty() ? null : position, follows, mode.isStable());
-        if (usesSuffixes) {
-            watcher.useSuffixes();
-        }
+        configure.accept(watcher);
         if (isRestored) {
             watcher.startWithReset();
         }

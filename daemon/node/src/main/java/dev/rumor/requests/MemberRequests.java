@@ -35,6 +35,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
             change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
                 answer.succeeded(parts.node().view().name());
                 parts.consumers().local().memberLeft();
+                parts.jobs().memberLeft();
                 parts.node().close();
             });
         });

@@ -7,6 +7,7 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.consumers.ConsumersFeature;
+import dev.rumor.consumers.JobsFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeLoop;
@@ -37,6 +38,7 @@ public record NodeRequests(
         ServiceEngine services,
         LocalRollouts rollouts,
         ConsumersFeature consumers,
+        JobsFeature jobs,
         Doctor doctor,
         Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,

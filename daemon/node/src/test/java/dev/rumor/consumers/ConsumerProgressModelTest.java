@@ -29,7 +29,8 @@ class ConsumerProgressModelTest {
 
     private static final int TOPICS = 3;
     private static final int KEPT_RESULTS = 256;
-    private static final ConsumerEntry ENTRY = new ConsumerEntry(1, "", TopicPatterns.ALL, Optional.empty(), 0, false);
+    private static final ConsumerEntry ENTRY =
+            new ConsumerEntry(1, "", TopicPatterns.ALL, Optional.empty(), 0, false, "");
 
     @Test
     void thePositionAndTheResultsAreThoseOfTheModel() {

@@ -1,6 +1,7 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Consumers;
+import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs, lists and removes consumers, and shows their results.
@@ -39,6 +41,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                         "outcome",
                         "reason",
                         "reply"),
+                Route.get("/v1/jobs", this::listJobs, "host"),
                 Route.get("/v1/handling/*/*", this::handling));
     }
 
@@ -48,12 +51,15 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
 
     /// The name in the path of a request that changes this consumer.
     private String nameToChange(ApiRequest request) {
+        return nameToChange(request, ConsumerOptions::checkName);
+    }
+
+    private String nameToChange(ApiRequest request, UnaryOperator<String> check) {
         if (isReadOnly) {
             throw new HttpError(
                     ErrorCode.DENIED, "this node refuses to run or remove consumers over HTTP (--http-read-only)");
         }
-        return HttpError.parse(
-                () -> ConsumerOptions.checkName(request.pathParameters().getFirst()));
+        return HttpError.parse(() -> check.apply(request.pathParameters().getFirst()));
     }
 
     private ApiResponse consume(ApiRequest request) {
@@ -102,8 +108,14 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                 all -> Worker.RESPONSES.respond(() -> ApiResponse.json(ConsumerJson.consumers(all))));
     }
 
+    private ApiResponse listJobs(ApiRequest request) {
+        return ApiResponse.after(
+                sessions.of(request).jobs().list(request.parameter("host").orElse("*")),
+                all -> Worker.RESPONSES.respond(() -> ApiResponse.json(ConsumerJson.withJobs(new JsonObject(), all))));
+    }
+
     private ApiResponse remove(ApiRequest request) {
-        String name = nameToChange(request);
+        String name = nameToChange(request, ConsumerMessages::checkRemovedName);
         String host = request.parameter("host").orElse("");
         return ApiResponse.after(consumers(request).remove(name, host), hosts -> {
             if (hosts.isEmpty()) {

@@ -63,7 +63,7 @@ public final class BroadcastCommand implements Callable<Integer> {
     private boolean raw;
     private boolean whole;
     private String text;
-    private final WaitOptions waitOptions = new WaitOptions(true);
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.CONSUMERS);
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
     private Wait wait;

@@ -3,8 +3,9 @@ package dev.rumor.client.cli;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.JobStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -23,18 +24,21 @@ import picocli.CommandLine.ParameterException;
 public final class ConsumersCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "List the consumers of broadcasts, or remove one.",
+        "List consumers and jobs, or remove one.",
         "",
         "'rumor tail --consumer NAME' creates a consumer. STATE is running, stuck (records have waited for a minute "
                 + "without progress), failing, stopped, or unknown (its host has not answered). LAG is the number of "
                 + "records and gaps that it has not acknowledged.",
         "",
-        "'rumor consumers remove NAME' removes a consumer, and ends its program. It exits with code 1 if no host had "
-                + "that consumer.",
+        "For each job of 'rumor apply', INSTALLED is the newest change in its files. Equal hosts share a line.",
+        "",
+        "'rumor consumers remove NAME' removes a consumer, and ends its program. The name job:NAME removes a stopped "
+                + "job. The command exits with code 1 if no host had that name.",
         "",
         "With --json, prints an object with the key consumers: an array of objects with host, name, client, topics, "
-                + "state, description, needs_attention and, if known, lag, expiry_ms and last_failure. After remove, "
-                + "the key is removed_on.",
+                + "state, description, needs_attention and, if known, lag, expiry_ms and last_failure. The key jobs "
+                + "has objects with host, name, directory, state, description, needs_attention and, if known, "
+                + "installed. After remove, the key is removed_on.",
         ""
     };
 
@@ -58,8 +62,8 @@ public final class ConsumersCommand implements Callable<Integer> {
                         ConsumersCommand::parseAction,
                         value -> removes = value != null)
                 .parameter(
-                        positional(1, "NAME", false, "The consumer to remove."),
-                        ConsumerOptions::checkName,
+                        positional(1, "NAME", false, "The consumer to remove, or job:NAME."),
+                        ConsumerMessages::checkRemovedName,
                         value -> name = value)
                 .option(
                         named(
@@ -92,7 +96,7 @@ public final class ConsumersCommand implements Callable<Integer> {
             if (removes) {
                 remove(client);
             } else {
-                print(client.consumers(host == null ? "*" : host));
+                list(client, host == null ? "*" : host);
             }
         }
         stdio.out().flush();
@@ -110,11 +114,25 @@ public final class ConsumersCommand implements Callable<Integer> {
         stdio.out().println(json ? ConsumerJson.removed(hosts) : "removed " + name + " on " + String.join(", ", hosts));
     }
 
-    private void print(List<ConsumerStatus> consumers) {
+    /// Jobs run during an upgrade too, so a member of release 0.5 hides only the consumers.
+    private void list(RumorClient client, String hosts) {
+        List<JobStatus> jobs = client.jobs(hosts);
         if (json) {
-            stdio.out().println(ConsumerJson.consumers(consumers));
+            stdio.out().println(ConsumerJson.withJobs(ConsumerJson.consumers(client.consumers(hosts)), jobs));
             return;
         }
+        JobPrinter.print(jobs, stdio.out());
+        stdio.out().flush();
+        List<ConsumerStatus> consumers = client.consumers(hosts);
+        if (!jobs.isEmpty() && !consumers.isEmpty()) {
+            stdio.out().println("");
+        }
+        if (jobs.isEmpty() || !consumers.isEmpty()) {
+            print(consumers);
+        }
+    }
+
+    private void print(List<ConsumerStatus> consumers) {
         Table table = new Table().row("HOST", "NAME", "TOPICS", "STATE", "LAG", "LAST FAILURE");
         for (ConsumerStatus each : consumers) {
             table.row(

@@ -46,7 +46,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private boolean dryRun;
     private RecordId expected;
     private boolean json;
-    private final WaitOptions waitOptions = new WaitOptions();
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
@@ -107,6 +107,7 @@ public final class DeleteCommand implements Callable<Integer> {
         boolean exists = client.get(key).isPresent();
         int code = report(client.write(List.of(change), message.text(), wait), wait);
         UnsignedWrites.warn(client, exists ? List.of(change) : List.of(), stdio);
+        code = Math.max(code, new HandledKeys(waitOptions, json, stdio).await(client, List.of(key)));
         return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
     }
 
@@ -137,7 +138,10 @@ public final class DeleteCommand implements Callable<Integer> {
                 .write(keys, message.text(), wait)
                 .orElseThrow();
         stdio.printError("deleted " + InputKey.count(keys.size()));
-        return report(last, wait);
+        return Math.max(
+                report(last, wait),
+                new HandledKeys(waitOptions, json, stdio)
+                        .await(client, keys.stream().map(InputKey::key).toList()));
     }
 
     private int report(Acknowledgement result, Wait wait) {

@@ -85,7 +85,7 @@ final class HandledBroadcaster {
             stdio.out().println(json ? ConsumerJson.handling(handling) : handling.id());
         }
         if (!json && !handling.consumers().isEmpty()) {
-            HandlingPrinter.print(handling, stdio.out());
+            HandlingPrinter.print(handling.consumers(), stdio.out());
         }
         stdio.out().flush();
         if (handling.consumers().isEmpty()) {

@@ -5,24 +5,25 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.Quantity;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Prints the results of the consumers for one record.
+/// Prints the results of the consumers for one record, or those of the jobs for one change.
 @NullMarked
 final class HandlingPrinter {
 
     private HandlingPrinter() {}
 
-    static void print(Handling handling, Output out) {
-        out.println("handled on " + Quantity.number(handling.handledHosts()) + " of "
-                + Quantity.number(handling.hosts()) + " hosts");
+    static void print(List<ConsumerResult> results, Output out) {
+        out.println("handled on " + Quantity.number(Handling.handledHosts(results)) + " of "
+                + Quantity.number(Handling.hosts(results)) + " hosts");
         Table unhandled = new Table();
-        handling.unhandled().forEach(each -> unhandled.row("", each.host(), each.name(), each.description()));
+        Handling.unhandled(results).forEach(each -> unhandled.row("", each.host(), each.name(), each.description()));
         unhandled.print(out);
-        if (handling.consumers().stream().anyMatch(each -> each.reply().isPresent())) {
+        if (results.stream().anyMatch(each -> each.reply().isPresent())) {
             out.println("replies:");
             Table replies = new Table();
-            handling.consumers().forEach(each -> each.reply().ifPresent(text -> addReply(replies, each, text)));
+            results.forEach(each -> each.reply().ifPresent(text -> addReply(replies, each, text)));
             replies.print(out);
         }
     }

@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 public final class ImportCommand implements Callable<Integer> {
@@ -46,6 +48,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final ImportSource source = new ImportSource();
     private final SignOption sign = new SignOption();
     private final MessageOption message = new MessageOption();
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
     private final Stdio stdio;
@@ -64,22 +67,22 @@ public final class ImportCommand implements Callable<Integer> {
                         on -> force = on)
                 .option(hide.spec())
                 .flag("--json", "Print JSON.", on -> json = on);
-        spec = node.addTo(message.addTo(sign.addTo(command)));
+        spec = node.addTo(waitOptions.addHandledTo(message.addTo(sign.addTo(command))));
         return spec;
     }
 
     @Override
     public Integer call() {
         source.checkPruning(prune, force, spec);
+        waitOptions.checkHandled(spec);
         try {
-            importAll(sign.signer(source, node, spec, stdio::printError), source.read(stdio, hide));
+            return importAll(sign.signer(source, node, spec, stdio::printError), source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
-        return ExitCode.DONE.number();
     }
 
-    private void importAll(Optional<InputSigner> signer, List<InputKey> read) {
+    private int importAll(Optional<InputSigner> signer, List<InputKey> read) {
         try (RumorClient client = node.connect()) {
             Status status = client.status();
             InputSigner.Options options = new InputSigner.Options(prune, dryRun, false);
@@ -115,6 +118,11 @@ public final class ImportCommand implements Callable<Integer> {
             if (signer.isEmpty()) {
                 UnsignedWrites.warnOfInput(client, plan.changes(), stdio);
             }
+            // The unchanged keys count too, so that a repeated command cannot succeed while a job lacks them.
+            List<String> keys = Stream.concat(own.stream(), plan.changes().stream())
+                    .map(InputKey::key)
+                    .toList();
+            return dryRun ? ExitCode.DONE.number() : new HandledKeys(waitOptions, json, stdio).await(client, keys);
         }
     }
 

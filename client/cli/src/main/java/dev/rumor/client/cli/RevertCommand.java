@@ -31,6 +31,7 @@ import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
@@ -63,7 +64,7 @@ final class RevertCommand implements Callable<Integer> {
     private boolean json;
     private final CommandBuilder command = new CommandBuilder("revert", this, DESCRIPTION);
     private final MessageOption message = new MessageOption();
-    private final WaitOptions waitOptions = new WaitOptions();
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final NodeOptions node = new NodeOptions();
     private final HideOption hide = new HideOption();
     private final Stdio stdio;
@@ -138,8 +139,20 @@ final class RevertCommand implements Callable<Integer> {
             }
             UnsignedWrites.warnOfKeys(
                     client, plan.steps().stream().map(RevertPlan.Step::key).toList(), stdio);
-            return code;
+            return Math.max(code, awaitJobs(client, revert, plan));
         }
+    }
+
+    /// A plan names only its first keys, and none if a repeated command has nothing left to revert.
+    private int awaitJobs(RumorClient client, Revert revert, RevertPlan plan) {
+        HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
+        if (plan.changes() > 0 && plan.changes() == plan.steps().size()) {
+            return handled.await(
+                    client, plan.steps().stream().map(RevertPlan.Step::key).toList());
+        }
+        return revert.isPrefix()
+                ? handled.awaitPrefix(client, revert.key())
+                : handled.await(client, List.of(revert.key()));
     }
 
     private void warn(RumorClient client, RevertPlan plan, RevertReport.Skipped skipped) {

@@ -54,7 +54,7 @@ public final class SetCommand implements Callable<Integer> {
     private RecordId expected;
     private boolean ifAbsent;
     private boolean json;
-    private final WaitOptions waitOptions = new WaitOptions();
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
     private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
@@ -126,13 +126,14 @@ public final class SetCommand implements Callable<Integer> {
                     : InputKey.write(client::write, lines, message.text(), wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
-            UnsignedWrites.warn(
-                    client,
-                    batch == null
-                            ? single
-                            : lines.stream().map(InputKey::change).toList(),
-                    stdio);
-            return MissingReceipts.report(result, wait, stdio);
+            List<KeyChange> changes = batch == null
+                    ? single
+                    : lines.stream().map(InputKey::change).toList();
+            UnsignedWrites.warn(client, changes, stdio);
+            return wait.isLocal()
+                    ? new HandledKeys(waitOptions, json, stdio)
+                            .await(client, changes.stream().map(KeyChange::key).toList())
+                    : MissingReceipts.report(result, wait, stdio);
         }
     }
 

@@ -108,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
             stdio.out().println(object);
         } else {
             printText(receipts);
-            handling.ifPresent(each -> HandlingPrinter.print(each, stdio.out()));
+            handling.ifPresent(each -> HandlingPrinter.print(each.consumers(), stdio.out()));
             stdio.out().flush();
             unknown.ifPresent(reason -> stdio.printError("the results of consumers are unknown: " + reason));
         }

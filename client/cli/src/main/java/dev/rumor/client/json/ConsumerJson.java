@@ -3,6 +3,7 @@ package dev.rumor.client.json;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
+import dev.rumor.client.JobStatus;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Timestamps;
 import java.util.List;
@@ -15,14 +16,18 @@ public final class ConsumerJson {
     private ConsumerJson() {}
 
     public static JsonObject handling(Handling handling) {
-        return new JsonObject()
-                .put("id", handling.id().toString())
-                .put("handled", handling.isHandled())
-                .put("hosts", handling.hosts())
-                .put("handled_hosts", handling.handledHosts())
-                .put(
-                        "consumers",
-                        handling.consumers().stream().map(ConsumerJson::result).toList());
+        return withResults(new JsonObject().put("id", handling.id().toString()), handling.consumers());
+    }
+
+    public static JsonObject results(List<ConsumerResult> results) {
+        return withResults(new JsonObject(), results);
+    }
+
+    private static JsonObject withResults(JsonObject json, List<ConsumerResult> results) {
+        return json.put("handled", Handling.areHandled(results))
+                .put("hosts", Handling.hosts(results))
+                .put("handled_hosts", Handling.handledHosts(results))
+                .put("consumers", results.stream().map(ConsumerJson::result).toList());
     }
 
     private static JsonObject result(ConsumerResult result) {
@@ -58,6 +63,30 @@ public final class ConsumerJson {
                                 .put("id", failure.id().toString())
                                 .put("reason", failure.reason())
                                 .put("time", Timestamps.format(failure.time()))));
+        return json;
+    }
+
+    /// Adds the key `jobs`.
+    public static JsonObject withJobs(JsonObject json, List<JobStatus> jobs) {
+        return json.put("jobs", jobs.stream().map(ConsumerJson::job).toList());
+    }
+
+    private static JsonObject job(JobStatus job) {
+        JsonObject json = new JsonObject()
+                .put("host", job.host())
+                .put("name", job.name())
+                .put("directory", job.directory())
+                .put("state", job.state().label())
+                .put("description", job.description())
+                .put("needs_attention", job.needsAttention());
+        job.installed()
+                .ifPresent(change -> json.put(
+                        "installed",
+                        new JsonObject()
+                                .put("id", change.id().toString())
+                                .put("time", Timestamps.format(change.time()))
+                                .put("message", change.message())
+                                .put("staged", change.isStaged())));
         return json;
     }
 

@@ -16,7 +16,8 @@ public interface Question {
         FORGET(5),
         ACCESS(5),
         HANDLING(6),
-        CONSUMERS(6);
+        CONSUMERS(6),
+        JOBS(6);
 
         private final ClusterVersion since;
 

@@ -54,6 +54,7 @@ public final class KeyWatcher implements AutoCloseable {
     private WatchCursor afterChanges;
 
     private boolean usesSuffixes;
+    private boolean isJob;
 
     /// See [KeyBatch.Scope].
     private List<String> readable = List.of();
@@ -109,6 +110,11 @@ public final class KeyWatcher implements AutoCloseable {
     /// Replaces long cursors with suffixes. Call this before [#start].
     public void useSuffixes() {
         execute(() -> usesSuffixes = true);
+    }
+
+    /// See [KeyWatchers#renewCursorsOfJobs]. Call this before [#start].
+    public void markAsJob() {
+        execute(() -> isJob = true);
     }
 
     /// Notes in each cursor which parts of the prefix the client may get. Call this before [#start].
@@ -226,6 +232,12 @@ public final class KeyWatcher implements AutoCloseable {
         if (isStarted) {
             KeyWatchers.addBounded(conflicts, conflict, each -> size(each.lost()) + size(each.winner()));
             advance(after);
+        }
+    }
+
+    void renewCursorOfJob(WatchCursor current) {
+        if (isJob && isStarted) {
+            advance(current);
         }
     }
 

@@ -171,6 +171,15 @@ public final class KeyWatchers {
         return shown;
     }
 
+    /// Sends the present cursor to the jobs that watch this key. Otherwise, a job gets no cursor for a write that
+    /// changes nothing on this member. Any thread can call this method.
+    public void renewCursorsOfJobs(String key) {
+        executor.execute(() -> {
+            WatchCursor current = cursor(distribute());
+            index.forEachMatch(key, watcher -> watcher.renewCursorOfJob(current));
+        });
+    }
+
     public KeyWaiters waiters() {
         return waiters;
     }

@@ -52,6 +52,11 @@ public final class StagedKeys {
         return values.get(key);
     }
 
+    /// Like [#find], with all attributes.
+    public @Nullable KeyEntry entry(String key) {
+        return source.find(key);
+    }
+
     /// The staged values and deletions with a prefix.
     public Stream<KeyValue> withPrefix(String prefix) {
         return values.tailMap(prefix).values().stream()

@@ -91,6 +91,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private final Session session;
     private final ServiceHandler services;
     private final RolloutHandler rollouts;
+    private final JobHandler jobs;
     private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
@@ -157,6 +158,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         this.reader = session;
         this.services = new ServiceHandler(session, this::post);
         this.rollouts = new RolloutHandler(session);
+        this.jobs = new JobHandler(session);
         this.transport = transport;
         this.readQueue = readQueue;
         this.totalUnansweredBytes = totalUnansweredBytes;
@@ -184,7 +186,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         boolean reconnects = current.isPresent()
                 && reads.peek() instanceof Request.Watch watch
                 && watch.prefixes().stream().map(rights::watchDenial).anyMatch(Optional::isEmpty);
-        rollouts.interrupted("its credentials or rights have changed", reconnects);
+        interruptWatch("its credentials or rights have changed", reconnects);
         if (beginClosing()) {
             transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' have changed");
         }
@@ -243,7 +245,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Versions versions -> greet(id, versions);
             case Request.Scope report -> rollouts.report(report);
             case Request.Gate report -> rollouts.report(report);
-            case Request.Watcher report -> rollouts.report(report);
+            case Request.Watcher report -> {
+                rollouts.report(report);
+                jobs.report(report);
+            }
             case Request.Faulty faulty -> {
                 // It may have been a part of the sequence.
                 lastInSequence = CompletableFuture.failedFuture(
@@ -490,6 +495,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
     private void openWatch(Request.Watch watch) {
         long id = watch.id();
+        jobs.watch(watch);
         Runnable open = () -> open(
                 id,
                 rollouts.watch(reader, watch),
@@ -528,9 +534,15 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void failRead(long id, NodeException failure) {
         if (failure.code() == ErrorCode.DENIED || failure.code() == ErrorCode.INVALID) {
-            rollouts.interrupted(failure.getMessage(), false);
+            interruptWatch(failure.getMessage(), false);
         }
         sendBatch(failed(id, failure), true);
+    }
+
+    private void interruptWatch(String reason, boolean reconnects) {
+        if (reconnects || !jobs.refuse(reason)) {
+            rollouts.interrupted(reason, reconnects);
+        }
     }
 
     private void startHeartbeat(long id) {
@@ -587,6 +599,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             endRead();
         } else {
             rollouts.batchSent();
+            jobs.batchSent();
         }
         connection.markActive();
         reply(batch, frame);
@@ -598,6 +611,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         stream = null;
         opening = null;
         rollouts.endRead();
+        jobs.endRead();
         services.endRead();
         endBackup();
         updateReading();
@@ -613,6 +627,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void cancelReads() {
         reads.clear();
         rollouts.endRead();
+        jobs.endRead();
         services.endRead();
         endBackup();
         if (opening != null) {

@@ -57,8 +57,8 @@ public final class ClientCodec {
 
     private static final int MAX_VERSION_CHARACTERS = 64;
 
-    private static final FieldLimits LIMITS = ServiceCodec.addLimits(
-                    ClientOperations.addLimits(WatchCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor()))))
+    private static final FieldLimits LIMITS = ServiceCodec.addLimits(ClientOperations.addLimits(WatchCodec.addLimits(
+                    JobOperations.addLimitsOfReports(new FieldLimits(ClientRequest.getDescriptor())))))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(ReadRequest.getDescriptor(), ReadRequest.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
@@ -94,12 +94,7 @@ public final class ClientCodec {
                         request.getGet().getHistory(),
                         request.getGet().getStable());
             case WATCH -> WatchCodec.decode(id, request.getWatch());
-            case WATCHER ->
-                new Request.Watcher(
-                        id,
-                        request.getWatcher().getName(),
-                        request.getWatcher().getProblem(),
-                        request.getWatcher().getJob());
+            case WATCHER -> JobOperations.decode(id, request.getWatcher());
             case SCOPE -> WatchCodec.decode(id, request.getScope());
             case GATE -> WatchCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());

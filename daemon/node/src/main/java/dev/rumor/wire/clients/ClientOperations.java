@@ -17,7 +17,8 @@ final class ClientOperations {
                     KeyOperations.ALL,
                     RolloutOperations.ALL,
                     AccessOperations.ALL,
-                    ConsumerOperations.ALL)
+                    ConsumerOperations.ALL,
+                    JobOperations.ALL)
             .flatMap(List::stream)
             .toList();
 

@@ -20,10 +20,12 @@ public record ConsumerEntry(
         TopicPatterns topics,
         Optional<Duration> expiry,
         long beganMillis,
-        boolean readsEarlier) {
+        boolean readsEarlier,
+        String file) {
 
     public ConsumerEntry with(ConsumerOptions options) {
-        return new ConsumerEntry(id, client, options.topics(), options.expiry(), beganMillis, readsEarlier);
+        return new ConsumerEntry(
+                id, client, options.topics(), options.expiry(), beganMillis, readsEarlier, options.file());
     }
 
     public byte[] encode() {
@@ -38,6 +40,7 @@ public record ConsumerEntry(
                 .setExpiryMs(expiry.map(Duration::toMillis).orElse(0L))
                 .setBeganMs(beganMillis)
                 .setReadsEarlier(readsEarlier)
+                .setFile(file)
                 .build();
     }
 
@@ -60,6 +63,7 @@ public record ConsumerEntry(
                 new TopicPatterns(value.getTopicsList()),
                 ConsumerMessages.expiry(value.getExpiryMs()),
                 value.getBeganMs(),
-                value.getReadsEarlier());
+                value.getReadsEarlier(),
+                value.getFile());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The content of a [StateMap] at one moment.
@@ -171,6 +172,12 @@ public final class Snapshot {
     /// Otherwise, one side can lack deletions of an origin that the other side does not name any more.
     private boolean hasForgottenTheSame(Cursor cursor) {
         return cursor.forgotten() == origins.forgotten().hash();
+    }
+
+    /// Selects the records whose changes a watcher at this cursor has received.
+    public Predicate<StateRecordId> receivedAt(Map<Origin, Long> cursor) {
+        Optional<Cursor> decoded = decode(cursor);
+        return id -> decoded.isPresent() && decoded.get().includes(id);
     }
 
     private boolean includes(Cursor cursor, KeyEntry entry) {

@@ -15,17 +15,32 @@ public final class WaitOptions {
 
     private static final String HANDLED = "handled";
 
-    private final boolean allowsHandled;
+    /// A job runs its commands, and can have a pause between two changes.
+    private static final Duration DEFAULT_TIMEOUT_OF_JOBS = Duration.ofMinutes(1);
+
+    /// For whom `--wait handled` waits.
+    public enum Handlers {
+        NONE(""),
+        CONSUMERS("Or handled, to wait for the consumers of the topic. "),
+        JOBS("Or handled, to wait until all jobs that use the keys have applied them. ");
+
+        private final String help;
+
+        Handlers(String help) {
+            this.help = help;
+        }
+    }
+
+    private final Handlers handlers;
     private String quorum;
     private Duration within;
 
     public WaitOptions() {
-        this(false);
+        this(Handlers.NONE);
     }
 
-    /// @param allowsHandled whether the command can wait for consumers
-    public WaitOptions(boolean allowsHandled) {
-        this.allowsHandled = allowsHandled;
+    public WaitOptions(Handlers handlers) {
+        this.handlers = handlers;
     }
 
     public CommandBuilder addTo(CommandBuilder command) {
@@ -36,29 +51,64 @@ public final class WaitOptions {
                                 .description("Which members must have stored a record: local (only the node that "
                                         + "receives it), majority, all, or a number of active members, including that "
                                         + "node. "
-                                        + (allowsHandled ? "Or handled, to wait for the consumers of the topic. " : "")
+                                        + handlers.help
                                         + "Default: ${DEFAULT-VALUE}."),
                         text -> text,
                         value -> quorum = value)
                 .option(
-                        OptionSpec.builder("--within")
-                                .paramLabel("DURATION")
-                                .description("Time limit of --wait for each record: 1ms to 24h. Default: 5s."),
+                        within("Time limit of --wait for each record: 1ms to 24h. Default: 5s"
+                                + (handlers == Handlers.JOBS ? ", and 1m for handled." : ".")),
                         Quantity::parseTimeout,
                         value -> within = value);
     }
 
+    /// For a command whose writes cannot wait for members.
+    public CommandBuilder addHandledTo(CommandBuilder command) {
+        return command.option(
+                        OptionSpec.builder("--wait")
+                                .paramLabel(HANDLED)
+                                .description("Wait until all jobs that use the keys have applied them. Otherwise, exit "
+                                        + "with code 4."),
+                        WaitOptions::requireHandled,
+                        value -> quorum = value)
+                .option(
+                        within("Time limit of --wait: 1ms to 24h. Default: 1m."),
+                        Quantity::parseTimeout,
+                        value -> within = value);
+    }
+
+    private static OptionSpec.Builder within(String description) {
+        return OptionSpec.builder("--within").paramLabel("DURATION").description(description);
+    }
+
+    private static String requireHandled(String text) {
+        if (!text.equals(HANDLED)) {
+            throw new IllegalArgumentException("must be handled, not '" + text + "'");
+        }
+        return text;
+    }
+
+    /// For the options of [#addHandledTo].
+    public void checkHandled(CommandSpec spec) {
+        if (within != null && quorum == null) {
+            throw new ParameterException(spec.commandLine(), "--within needs --wait handled");
+        }
+    }
+
     /// The time limit of `--wait handled`; empty with another `--wait`.
     public Optional<Duration> handledWithin() {
-        return quorum.equals(HANDLED) ? Optional.of(within == null ? DEFAULT_TIMEOUT : within) : Optional.empty();
+        Duration usual = handlers == Handlers.JOBS ? DEFAULT_TIMEOUT_OF_JOBS : DEFAULT_TIMEOUT;
+        return HANDLED.equals(quorum) ? Optional.of(within == null ? usual : within) : Optional.empty();
     }
 
     public Wait toWait(CommandSpec spec) {
+        boolean allowsHandled = handlers != Handlers.NONE;
         if (quorum.equals(HANDLED)) {
             if (allowsHandled) {
                 return Wait.local();
             }
-            throw new ParameterException(spec.commandLine(), "--wait handled applies only to broadcast");
+            throw new ParameterException(
+                    spec.commandLine(), "--wait handled applies only to broadcasts and to changes of keys");
         }
         if (allowsHandled && !quorum.matches("local|majority|all|[0-9]{1,9}")) {
             throw new ParameterException(

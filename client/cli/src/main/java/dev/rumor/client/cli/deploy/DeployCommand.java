@@ -2,8 +2,10 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.DeployReport;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutDetails;
@@ -62,6 +64,9 @@ public final class DeployCommand extends RolloutCommand {
     private boolean force;
     private boolean allowsUntested;
 
+    /// Those of the input, with the manifest.
+    private List<String> inputKeys = List.of();
+
     public DeployCommand(Stdio stdio) {
         super(stdio);
     }
@@ -75,7 +80,8 @@ public final class DeployCommand extends RolloutCommand {
                         on -> dryRun = on)
                 .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
                 .flag("--force", "Prune even more than half of the keys.", on -> force = on);
-        return stages.addTo(sign.addTo(command))
+        return waitOptions
+                .addHandledTo(stages.addTo(sign.addTo(command)))
                 .option(uncheckedSyntax.spec())
                 .option(approvals)
                 .option(
@@ -109,6 +115,19 @@ public final class DeployCommand extends RolloutCommand {
                 follow(RolloutDetails.of(report), true);
             }
         });
+        if (!dryRun) {
+            awaitJobs(within -> results(deployed.result(), within));
+        }
+    }
+
+    /// The unchanged keys count too, so that a repeated command cannot succeed while a job lacks them.
+    private List<ConsumerResult> results(DeployResult deployed, Duration within) {
+        try (RumorClient client = node.connect()) {
+            // This can be another node than the one that has reported the end.
+            deployed.rollout().ifPresent(report -> client.awaitRolloutDetails(report.id(), details -> {}));
+            Stream<String> changed = deployed.changes().stream().map(KeyChange::key);
+            return client.awaitJobs(Stream.concat(inputKeys.stream(), changed).toList(), within);
+        }
     }
 
     private DeployPlan emptyPlan() {
@@ -148,6 +167,7 @@ public final class DeployCommand extends RolloutCommand {
                     signer.map(each -> each.sign(input, client, options)).orElse(input);
             DeployPlan plan = withKeys(
                     withPruning(emptyPlan, client), keys, client.status().limits());
+            inputKeys = keys.stream().map(InputKey::key).toList();
             DeployReport report =
                     dryRun ? client.planDeployment(plan, unchecked) : start(() -> client.deploy(plan, unchecked));
             if (signer.isEmpty()) {

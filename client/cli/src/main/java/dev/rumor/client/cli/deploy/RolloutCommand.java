@@ -1,19 +1,24 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.HandledKeys;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WaitOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +32,11 @@ public abstract class RolloutCommand implements Callable<Integer> {
     final HideOption hide = new HideOption();
     CommandSpec spec = CommandSpec.create();
     boolean json;
+
+    /// A subclass adds the options if it changes stable values.
+    final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.JOBS);
+
+    private int exitCode = ExitCode.DONE.number();
 
     RolloutCommand(Stdio stdio) {
         this.stdio = stdio;
@@ -56,8 +66,16 @@ public abstract class RolloutCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        waitOptions.checkHandled(spec);
         run();
-        return ExitCode.DONE.number();
+        return exitCode;
+    }
+
+    /// Waits for the jobs if the options ask for it.
+    ///
+    /// @param request gets the time limit
+    void awaitJobs(Function<Duration, List<ConsumerResult>> request) {
+        exitCode = new HandledKeys(waitOptions, json, stdio).await(request);
     }
 
     /// Sends the request that starts a rollout.

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
@@ -13,6 +14,7 @@ import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
@@ -51,7 +53,7 @@ final class RolloutControlCommand extends RolloutCommand {
                 .parameter(positional(0, "ID", true, "See 'rumor rollout list'."), text -> text, text -> id = text);
         return switch (action) {
             case RESUME -> StageOptions.addTolerate(command, count -> tolerated = OptionalInt.of(count));
-            case UNDO -> message.addTo(command);
+            case UNDO -> waitOptions.addHandledTo(message.addTo(command));
             default -> command;
         };
     }
@@ -91,6 +93,9 @@ final class RolloutControlCommand extends RolloutCommand {
     private void undo(RumorClient client) {
         RolloutReport report = client.undoRollout(id, message.text());
         print(client, report, "rollout " + id + " undone: its keys have their previous values");
+        List<String> keys =
+                report.status().changes().stream().map(KeyChange::key).toList();
+        awaitJobs(within -> client.awaitJobs(keys, within));
     }
 
     /// Another end of the rollout can win against the request.

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +20,7 @@ public final class TomlSettings {
     private final String text;
     private final Map<String, DocumentNode> fields;
 
-    public TomlSettings(byte[] content, List<String> known) {
+    private TomlSettings(byte[] content) {
         text = Utf8.withoutMark(new String(content, StandardCharsets.UTF_8))
                 .replace("\r\n", "\n")
                 .replace('\r', '\n');
@@ -26,6 +28,10 @@ public final class TomlSettings {
             throw InputKey.error(lineAt(text.indexOf('\uFFFD')), "the text is not valid UTF-8");
         }
         fields = TomlDocuments.parse(text).get(0) instanceof DocumentNode.Mapping all ? all.fields() : Map.of();
+    }
+
+    public TomlSettings(byte[] content, List<String> known) {
+        this(content);
         for (String name : fields.keySet()) {
             if (!known.contains(name)) {
                 String similar = Suggestion.of(name, known);
@@ -33,6 +39,11 @@ public final class TomlSettings {
                         name, "unknown setting" + (similar.isEmpty() ? "; use " + String.join(", ", known) : similar));
             }
         }
+    }
+
+    /// The names of all settings in a file, whether they are known or not.
+    public static Set<String> names(byte[] content) {
+        return new TomlSettings(content).fields.keySet();
     }
 
     /// @param parse can throw an [IllegalArgumentException] with the cause
@@ -50,6 +61,16 @@ public final class TomlSettings {
             throw error(name, "must be a list of at least one text, as in [\"a\", \"b\"]");
         }
         return list.items().stream().map(each -> convert(name, each, parse)).toList();
+    }
+
+    public OptionalLong count(String name) {
+        DocumentNode node = fields.get(name);
+        if (node instanceof DocumentNode.Scalar value && value.text().matches("[1-9][0-9]{0,8}")) {
+            return OptionalLong.of(Long.parseLong(value.text()));
+        } else if (node != null) {
+            throw error(name, "must be a number from 1 to 999,999,999");
+        }
+        return OptionalLong.empty();
     }
 
     public boolean flag(String name) {

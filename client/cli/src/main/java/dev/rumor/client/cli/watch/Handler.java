@@ -42,6 +42,10 @@ public record Handler(
         }
     }
 
+    public Handler withConnection(Map<String, String> variables) {
+        return new Handler(command, gapCommand, variables, timeout, maxAttempts, maxAge, origins, replies);
+    }
+
     /// Returns the reason to skip a record or a gap. The lost records of a gap have no known age.
     Optional<String> reasonToSkip(ReadEvent event, Instant now) {
         String member = firstId(event).node();

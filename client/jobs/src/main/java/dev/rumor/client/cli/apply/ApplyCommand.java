@@ -113,7 +113,10 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         list.errors().values().forEach(stdio::printError);
         if (list.jobs().isEmpty()) {
-            if (list.errors().isEmpty()) {
+            if (list.errors().isEmpty() && !list.handlers().isEmpty()) {
+                stdio.printError(path + " contains only handlers of broadcasts, which have no files");
+                return ExitCode.DONE.number();
+            } else if (list.errors().isEmpty()) {
                 stdio.printError(path + " contains no *.toml");
             }
             return ExitCode.FAILED.number();
@@ -126,7 +129,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     /// Never returns.
     private void follow(JobList list, Semaphore hangups) throws InterruptedException {
-        if (list.jobs().isEmpty()) {
+        if (list.jobs().isEmpty() && list.handlers().isEmpty()) {
             stdio.printError(path + " contains no valid job; add a *.toml");
         }
         try (RunningJobs jobs = new RunningJobs(path, list, node, stdio::printError)) {

@@ -102,7 +102,9 @@ final class JobRun implements AutoCloseable {
     void follow(Runnable started) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
         JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
-        try (WatchReporter reporter = new WatchReporter(job.name(), status::problem);
+        WatchReporter reporter = new WatchReporter(job.name(), status::problem);
+        JobResults results = new JobResults(reporter, job, layers.watched());
+        try (reporter;
                 KeyWatch watch = reporter.openJob(
                         job.name(),
                         layers.watched(),
@@ -114,10 +116,13 @@ final class JobRun implements AutoCloseable {
                 CommandGate gate = new CommandGate(watch, () -> scope.ifPresent(watch::reportScope));
                 JobSources opened = new JobSources(watch, job.sources().services())) {
             status.setListener(reporter::reportNow);
-            opened.start(node, updater.savedCursor(), gate::received);
+            opened.start(node, updater.savedCursor(), state -> {
+                gate.received(state);
+                results.received(state);
+            });
             sources = Optional.of(opened);
             started.run();
-            applyChanges(layers.host(), updater, opened, gate);
+            applyChanges(layers.host(), updater, opened, gate, results);
         }
     }
 
@@ -151,7 +156,8 @@ final class JobRun implements AutoCloseable {
         return files.hasMoved() || !addresses.containsAll(node.localAddresses());
     }
 
-    private void applyChanges(LocalHost host, JobUpdater updater, JobSources opened, CommandGate gate)
+    private void applyChanges(
+            LocalHost host, JobUpdater updater, JobSources opened, CommandGate gate, JobResults results)
             throws InterruptedException {
         OptionalLong retryNanos = OptionalLong.empty();
         Duration pause = FIRST_RETRY;
@@ -178,6 +184,10 @@ final class JobRun implements AutoCloseable {
             scope = Optional.of(outcome.scope());
             gate.finished(state.keys(), outcome.failure());
             status.finished(problem.isEmpty() ? files.laterEdits() : () -> problem);
+            results.finished(
+                    state.keys(),
+                    outcome.failure().map(CommandGate.Failure::reason).orElse(outcome.ignored()),
+                    outcome.isInstalled());
             if (!problem.equals(lastProblem)) {
                 log.accept(problem.isEmpty() ? "the files are current again" : problem);
             }

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.apply;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.cli.common.NodeOptions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,8 @@ final class JobThread {
     }
 
     private void repeat(Optional<Thread> predecessor) {
-        ProblemReport report = new ProblemReport(job.name(), node);
+        ProblemReport report =
+                new ProblemReport(job.name(), Optional.of(JobResults.describe(job, fixedPrefixes())), node);
         try {
             if (predecessor.isPresent()) {
                 predecessor.get().join();
@@ -47,6 +49,13 @@ final class JobThread {
         } finally {
             report.set("");
         }
+    }
+
+    /// The others need the tags of the daemon.
+    private List<String> fixedPrefixes() {
+        return job.sources().prefixes().stream()
+                .filter(each -> !Job.Sources.PLACEHOLDER.matcher(each).find())
+                .toList();
     }
 
     private void runOnce(ProblemReport report) throws InterruptedException {

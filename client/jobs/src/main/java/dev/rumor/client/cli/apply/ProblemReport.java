@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
@@ -19,13 +20,16 @@ final class ProblemReport {
     private static final long RETRY_MILLIS = 2_000;
 
     private final String job;
+    private final Optional<JobReport> description;
     private final NodeOptions node;
     private volatile String problem = "";
     private @Nullable Thread thread;
     private Optional<KeyWatch> watch = Optional.empty();
 
-    ProblemReport(String job, NodeOptions node) {
+    /// @param description makes the daemon remember a job that cannot run
+    ProblemReport(String job, Optional<JobReport> description, NodeOptions node) {
         this.job = job;
+        this.description = description;
         this.node = node;
     }
 
@@ -48,7 +52,7 @@ final class ProblemReport {
 
     private void report() {
         while (register(Optional.empty())) {
-            try (WatchReporter reporter = new WatchReporter(job, () -> problem);
+            try (WatchReporter reporter = newReporter();
                     KeyWatch opened = reporter.openJob(
                             job,
                             List.of(),
@@ -64,6 +68,13 @@ final class ProblemReport {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
             }
         }
+    }
+
+    private WatchReporter newReporter() {
+        WatchReporter reporter = new WatchReporter(job, () -> problem);
+        description.ifPresent(
+                each -> reporter.describeJob(each.with(new JobReport.Result("", problem, Optional.empty(), false))));
+        return reporter;
     }
 
     /// Returns false if the report of this thread has ended.

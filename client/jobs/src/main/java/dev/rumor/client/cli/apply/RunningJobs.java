@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
@@ -31,6 +32,8 @@ final class RunningJobs implements AutoCloseable {
     private final Consumer<String> log;
     private final Turns turns = new Turns();
     private final Map<String, JobThread> threads = new TreeMap<>();
+    private final RunningHandlers handlers;
+    private final JobRetention retention;
     private final List<ProblemReport> reports = new ArrayList<>();
     private Map<String, String> reportedErrors = Map.of();
     private SettledJobs settled;
@@ -41,6 +44,8 @@ final class RunningJobs implements AutoCloseable {
         this.path = path;
         this.node = node;
         this.log = log;
+        handlers = new RunningHandlers(node, log);
+        retention = new JobRetention(node);
         settled = new SettledJobs(list);
         update(list);
     }
@@ -93,6 +98,7 @@ final class RunningJobs implements AutoCloseable {
         for (JobThread unchanged : update(usable)) {
             unchanged.reload(credentials);
         }
+        handlers.reload();
         log.accept("reloaded after SIGHUP");
     }
 
@@ -118,7 +124,7 @@ final class RunningJobs implements AutoCloseable {
 
     /// Refuses the new version of a job that names a missing tag.
     private JobList checkTags(JobList list, LocalHost host) {
-        JobList usable = new JobList(new TreeMap<>(), new TreeMap<>(list.errors()));
+        JobList usable = new JobList(new TreeMap<>(), list.handlers(), new TreeMap<>(list.errors()));
         list.jobs().forEach((name, job) -> {
             try {
                 if (replacesRunning(job)) {
@@ -152,6 +158,8 @@ final class RunningJobs implements AutoCloseable {
         list.jobs()
                 .forEach((name, job) -> threads.computeIfAbsent(
                         name, any -> new JobThread(job, before.get(name), node, turns, logOf(job, log))));
+        handlers.update(list);
+        retention.set(list.describe(path));
         return unchanged;
     }
 
@@ -176,9 +184,10 @@ final class RunningJobs implements AutoCloseable {
         reports.forEach(each -> each.set(""));
         reports.clear();
         errors.forEach((name, error) -> {
-            String problem = error + (threads.containsKey(name) ? "; the previous version continues" : "");
+            String problem = error
+                    + (threads.containsKey(name) || handlers.contains(name) ? "; the previous version continues" : "");
             log.accept(problem);
-            ProblemReport report = new ProblemReport(name, node);
+            ProblemReport report = new ProblemReport(name, Optional.empty(), node);
             report.set(problem);
             reports.add(report);
         });
@@ -188,8 +197,11 @@ final class RunningJobs implements AutoCloseable {
     public synchronized void close() {
         isClosed = true;
         report(Map.of());
+        retention.close();
         try {
-            for (Thread stopper : threads.values().stream().map(JobThread::stop).toList()) {
+            for (Thread stopper : Stream.concat(
+                            threads.values().stream().map(JobThread::stop), handlers.stop().stream())
+                    .toList()) {
                 stopper.join();
             }
         } catch (InterruptedException e) {

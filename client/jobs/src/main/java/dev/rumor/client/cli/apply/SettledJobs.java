@@ -17,11 +17,12 @@ final class SettledJobs {
     /// `COMMAND > FILE` leaves the file empty while the command runs.
     static final int READS_OF_EMPTY_FILE = 15;
 
-    /// Both parts are empty if the job has no file.
-    private record Version(Optional<Job> job, Optional<String> error) {
+    /// All parts are empty if the job has no file.
+    private record Version(Optional<Job> job, Optional<HandlerJob> handler, Optional<String> error) {
         static Version of(String name, JobList list) {
             return new Version(
                     Optional.ofNullable(list.jobs().get(name)),
+                    Optional.ofNullable(list.handlers().get(name)),
                     Optional.ofNullable(list.errors().get(name)));
         }
 
@@ -57,6 +58,7 @@ final class SettledJobs {
                 version = Version.of(name, accepted);
             }
             version.job.ifPresent(job -> settled.jobs().put(name, job));
+            version.handler.ifPresent(handler -> settled.handlers().put(name, handler));
             version.error.ifPresent(error -> settled.errors().put(name, error));
         }
         candidates = unsettled;

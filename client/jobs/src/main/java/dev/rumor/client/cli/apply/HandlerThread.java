@@ -1,0 +1,116 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.watch.RecordHandler;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one handler of broadcasts on a thread of its own, and starts it again after each error.
+@NullMarked
+final class HandlerThread {
+
+    private static final long RESTART_MILLIS = 2_000;
+
+    final HandlerJob job;
+
+    private final NodeOptions node;
+    private final Consumer<String> log;
+    private final Thread thread;
+    private final Semaphore reloads = new Semaphore(0);
+    private Runnable stopRun = () -> {};
+    private boolean isStopped;
+
+    /// @param predecessor the stopped version of the handler, whose command must end first
+    HandlerThread(
+            String name, HandlerJob job, @Nullable HandlerThread predecessor, NodeOptions node, Consumer<String> log) {
+        this.job = job;
+        this.node = node;
+        this.log = log;
+        Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
+        thread = new Thread(() -> repeat(new ProblemReport(name, Optional.empty(), node), earlier), "rumor-handler");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void repeat(ProblemReport report, Optional<Thread> predecessor) {
+        try {
+            if (predecessor.isPresent()) {
+                predecessor.get().join();
+            }
+            while (!isStopped()) {
+                runOnce(report);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            report.set("");
+        }
+    }
+
+    private void runOnce(ProblemReport report) throws InterruptedException {
+        try (RecordConsumer consumer = connect()) {
+            RecordHandler handler = new RecordHandler(
+                    job.handler().withConnection(node.environment()),
+                    Clock.systemUTC(),
+                    RecordHandler.FIRST_PAUSE,
+                    log);
+            if (start(handler, consumer)) {
+                report.set("");
+                handler.run(consumer, 0);
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // Two processes would take the consumer from each other in turns, and a removal would have no effect.
+            boolean isEnded = e instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED;
+            String problem = StepFailure.describe(e) + (isEnded ? "; the handler waits for SIGHUP" : "; trying again");
+            if (!isStopped() && report.set("cannot run: " + problem)) {
+                log.accept(problem);
+            }
+            reloads.drainPermits();
+            if (!isStopped()) {
+                reloads.tryAcquire(isEnded ? Long.MAX_VALUE : RESTART_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        }
+    }
+
+    private RecordConsumer connect() {
+        try (RumorClient client = node.connect()) {
+            return client.consume(job.consumer(), log);
+        }
+    }
+
+    private synchronized boolean start(RecordHandler handler, RecordConsumer consumer) {
+        stopRun = () -> {
+            handler.stop();
+            consumer.flush();
+            consumer.close();
+        };
+        return !isStopped;
+    }
+
+    private synchronized boolean isStopped() {
+        return isStopped;
+    }
+
+    /// Starts a handler that waits after an error. A running command continues.
+    void reload() {
+        reloads.release();
+    }
+
+    /// Ends the running command, whose record is then neither handled nor failed. The returned thread does this.
+    synchronized Thread stop() {
+        isStopped = true;
+        reloads.release();
+        Thread stopper = new Thread(stopRun, "rumor-handler-stop");
+        stopper.start();
+        return stopper;
+    }
+}

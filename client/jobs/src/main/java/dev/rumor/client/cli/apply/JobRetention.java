@@ -1,0 +1,64 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.JobFiles;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.NodeOptions;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
+
+/// Makes the daemon forget the jobs whose files are gone. A thread of its own repeats the request while the daemon is
+/// away, and until the removed jobs have disconnected.
+@NullMarked
+final class JobRetention implements AutoCloseable {
+
+    private static final long RETRY_MILLIS = 1_000;
+
+    /// A job that remains connected belongs to another process with the same path, such as one in another pod.
+    private static final int MAX_ANSWERS = 30;
+
+    private final NodeOptions node;
+    private @Nullable JobFiles current;
+    private @Nullable Thread thread;
+
+    JobRetention(NodeOptions node) {
+        this.node = node;
+    }
+
+    synchronized void set(JobFiles files) {
+        if (!files.equals(current) && files.definitions().size() <= JobFiles.MAX_DEFINITIONS) {
+            close();
+            current = files;
+            thread = new Thread(() -> repeat(files), "rumor-job-retention");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void repeat(JobFiles files) {
+        for (int answers = 0; answers < MAX_ANSWERS && !Thread.currentThread().isInterrupted(); ) {
+            try (RumorClient client = node.connect()) {
+                if (client.retainJobs(files)) {
+                    return;
+                }
+                answers++;
+            } catch (RumorException | ParameterException e) {
+                // A daemon of release 0.5 remembers no jobs. The jobs log each other cause.
+                if (e instanceof RumorException known && known.code() == ErrorCode.NEEDS_UPGRADE) {
+                    return;
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.rumor.client.cli.apply;
+
+import dev.rumor.client.cli.common.NodeOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Keeps the running handlers of broadcasts equal to their files. A wrong file never stops a handler.
+@NullMarked
+final class RunningHandlers {
+
+    private final NodeOptions node;
+    private final Consumer<String> log;
+    private final Map<String, HandlerThread> threads = new TreeMap<>();
+
+    RunningHandlers(NodeOptions node, Consumer<String> log) {
+        this.node = node;
+        this.log = log;
+    }
+
+    synchronized void update(JobList list) {
+        Map<String, HandlerThread> before = Map.copyOf(threads);
+        before.forEach((name, thread) -> {
+            if (!list.errors().containsKey(name)
+                    && !thread.job.equals(list.handlers().get(name))) {
+                thread.stop();
+                threads.remove(name);
+            }
+        });
+        list.handlers()
+                .forEach((name, job) -> threads.computeIfAbsent(
+                        name,
+                        any -> new HandlerThread(
+                                name, job, before.get(name), node, text -> log.accept(name + ": " + text))));
+    }
+
+    synchronized boolean contains(String name) {
+        return threads.containsKey(name);
+    }
+
+    synchronized void reload() {
+        threads.values().forEach(HandlerThread::reload);
+    }
+
+    /// See [HandlerThread#stop].
+    synchronized List<Thread> stop() {
+        return threads.values().stream().map(HandlerThread::stop).toList();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.rumor.client;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// The settings and the last result of a job, see [WatchReporter#describeJob].
+///
+/// This class is internal, and can change in any release.
+///
+/// @param file the absolute path of the job file
+/// @param directory identifies the job, together with its name
+@NullMarked
+public record JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
+
+    /// The limit for the prefixes, and for the signers.
+    public static final int MAX_ITEMS = 256;
+
+    /// @param cursor of the attempted keys; empty before the first attempt, and if the job cannot run
+    /// @param failure empty if the job has applied these keys
+    /// @param isBehind whether the job has received newer keys
+    public record Result(String cursor, String failure, Optional<Write> installed, boolean isBehind) {
+
+        public static final Result NONE = new Result("", "", Optional.empty(), false);
+    }
+
+    /// The newest write of the keys from which the installed files were made.
+    public record Write(String key, RecordId id, Instant time, boolean isStaged) {}
+
+    public JobReport with(Result newest) {
+        return new JobReport(file, directory, prefixes, signers, newest);
+    }
+}

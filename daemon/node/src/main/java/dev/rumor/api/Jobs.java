@@ -1,0 +1,33 @@
+package dev.rumor.api;
+
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.JobFiles;
+import dev.rumor.client.JobStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/// The requests of a [Session] about the jobs of `rumor apply`. [Consumers#remove] removes a job.
+@NullMarked
+public interface Jobs {
+
+    /// The first report makes the node remember the job. Empty if the client may watch neither keys nor services.
+    Optional<JobConnection> connect(String name);
+
+    /// Returns the jobs of this client, and those whose keys it may get or set. Each member before release 0.6 has one
+    /// unknown job without a name.
+    ///
+    /// @param host see [Consumers]
+    CompletableFuture<List<JobStatus>> list(String host);
+
+    /// Waits until the jobs that use one of the keys have applied everything that this node has for their sources.
+    /// Needs the right to get or set the keys.
+    ///
+    /// @param prefix stands for all keys that begin with it
+    CompletableFuture<List<ConsumerResult>> await(List<String> keys, Optional<String> prefix, Duration within);
+
+    /// See [dev.rumor.client.RumorClient#retainJobs].
+    CompletableFuture<Boolean> retain(JobFiles files);
+}

@@ -1,0 +1,62 @@
+package dev.rumor.consumers;
+
+import dev.rumor.client.JobMessages;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.wire.Sha256;
+import dev.rumor.usage.ShortText;
+import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.frame.MalformedException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Makes the entry of a job from its report, with a limited size and only the keys that its client may get.
+final class JobDescriptions {
+
+    private static final int MAX_NAME_CHARACTERS = 120;
+    private static final int MAX_PATH_CHARACTERS = 4_096;
+
+    /// For the prefixes, and for the signers.
+    private static final int MAX_LIST_CHARACTERS = 8_192;
+
+    private JobDescriptions() {}
+
+    static long id(String... parts) {
+        byte[] text = String.join("\0", parts).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.wrap(Sha256.newDigest().digest(text)).getLong();
+    }
+
+    /// A job that has lost a right, or cannot run, still counts for the keys that it had.
+    ///
+    /// @param known the prefixes in the present entry of the job
+    static JobEntry entry(String name, JobReport report, Rights rights, List<String> known) {
+        JobReport.Result result = report.result();
+        boolean cannotRun = result.cursor().isEmpty() && !result.failure().isEmpty();
+        SortedSet<String> prefixes = new TreeSet<>();
+        report.prefixes().forEach(each -> prefixes.addAll(rights.readable(each)));
+        known.stream()
+                .filter(each -> cannotRun || report.prefixes().stream().anyMatch(each::startsWith))
+                .forEach(prefixes::add);
+        return new JobEntry(
+                MalformedException.printable(name, MAX_NAME_CHARACTERS),
+                rights.name(),
+                ShortText.first(report.file(), MAX_PATH_CHARACTERS),
+                ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
+                fits(prefixes) ? List.copyOf(prefixes) : List.of(common(prefixes)),
+                Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)));
+    }
+
+    private static String common(SortedSet<String> prefixes) {
+        return ShortText.first(JobMessages.commonFolder(prefixes.first(), prefixes.last()), MAX_PATH_CHARACTERS);
+    }
+
+    private static boolean fits(Collection<String> texts) {
+        return texts.size() < JobReport.MAX_ITEMS
+                && texts.stream().mapToLong(String::length).sum() <= MAX_LIST_CHARACTERS;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.rumor.consumers;
+
+import dev.rumor.api.JobWatch;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.RecordId;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.Snapshot;
+import dev.rumor.usage.ShortText;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.records.CursorCodec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Compares the cursors of jobs with the keys of this node at one moment. Any thread can use it.
+record JobKeys(ShownKeys shown, String cluster) {
+
+    private static final int MAX_MESSAGE_CHARACTERS = 300;
+
+    private Snapshot map() {
+        return shown.stable();
+    }
+
+    /// An invalid cursor proves nothing.
+    private Predicate<StateRecordId> receivedAt(String cursor) {
+        try {
+            return cursor.isEmpty() ? _ -> false : map().receivedAt(new CursorCodec(cluster).decode(cursor));
+        } catch (MalformedException invalid) {
+            return _ -> false;
+        }
+    }
+
+    boolean has(Map<Origin, Long> records) {
+        return map().contains(records);
+    }
+
+    boolean contains(String cursor, Map<Origin, Long> records) {
+        Predicate<StateRecordId> isReceived = receivedAt(cursor);
+        return !cursor.isEmpty()
+                && records.entrySet().stream()
+                        .allMatch(each -> isReceived.test(new StateRecordId(each.getKey(), each.getValue())));
+    }
+
+    /// Includes deletions. This takes time for each key, so do not call it on the event loop.
+    private Stream<KeyEntry> entries(List<String> prefixes) {
+        return new JobWatch("", prefixes, false)
+                .prefixes().stream().flatMap(map().entries()::stream).filter(each -> !SystemKeys.contains(each.key()));
+    }
+
+    /// The last record of each origin that has changed one of these keys. All members have the records of an origin
+    /// that the map has forgotten, and no cursor names it.
+    Map<Origin, Long> lastWrites(List<String> prefixes) {
+        Map<Origin, Long> last = new HashMap<>();
+        entries(prefixes).map(KeyEntry::id).forEach(id -> last.merge(id.origin(), id.number(), Math::max));
+        last.entrySet().removeIf(each -> !has(Map.ofEntries(each)));
+        return last;
+    }
+
+    /// A job knows its newest value. Only the map knows the message, and the deletions before the start of the job.
+    Optional<JobStatus.Change> installed(JobReport.Result result, List<String> prefixes) {
+        Optional<JobStatus.Change> value = result.installed().map(this::describe);
+        if (!result.failure().isEmpty()
+                || value.filter(JobStatus.Change::isStaged).isPresent()) {
+            return value;
+        }
+        Predicate<StateRecordId> isReceived = receivedAt(result.cursor());
+        Optional<JobStatus.Change> deletion = entries(prefixes)
+                .filter(each -> each.isTombstone() && isReceived.test(each.id()))
+                .max(Comparator.comparingLong(KeyEntry::timestamp))
+                .map(each ->
+                        new JobStatus.Change(id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
+        return Stream.concat(value.stream(), deletion.stream()).max(Comparator.comparing(JobStatus.Change::time));
+    }
+
+    private JobStatus.Change describe(JobReport.Write write) {
+        String message = Stream.of(
+                        shown.staged().entry(write.key()), map().entries().get(write.key()))
+                .filter(each -> each != null && id(each).equals(write.id()))
+                .findAny()
+                .map(JobKeys::message)
+                .orElse("");
+        return new JobStatus.Change(write.id(), write.time(), message, write.isStaged());
+    }
+
+    private static RecordId id(KeyEntry entry) {
+        return ApiMapper.id(entry.writer(), entry.id().number());
+    }
+
+    private static String message(KeyEntry entry) {
+        return ShortText.first(entry.attributes().message(), MAX_MESSAGE_CHARACTERS);
+    }
+}

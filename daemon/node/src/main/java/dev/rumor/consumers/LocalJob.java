@@ -1,0 +1,166 @@
+package dev.rumor.consumers;
+
+import dev.rumor.api.JobConnection;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerStatus.State;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.JobStatus;
+import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.JobCodec.Answer;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/// One job of this node, with the last report of each of its connections. Two pods can run the same job, so the worst
+/// report counts. The lock of [LocalJobs] guards this class.
+final class LocalJob {
+
+    /// A job reconnects within this time after a reload, or after a restart of its daemon.
+    static final Duration RECONNECT_TIME = Duration.ofSeconds(10);
+
+    /// A job reports every ten seconds.
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
+
+    private static final int MAX_TEXT_CHARACTERS = 300;
+
+    /// @param isWatching see [JobConnection#watching]
+    record Report(JobReport.Result result, String problem, boolean isWatching, long nanos) {}
+
+    private final Map<JobConnection, Report> reports = new LinkedHashMap<>();
+    private final LongSupplier nanos;
+    private JobEntry entry;
+    private Optional<JobStatus.Change> installed = Optional.empty();
+
+    /// When a connection with a result has last ended, or when the node has learnt of the job. A process that
+    /// crashes at each start therefore remains stopped.
+    private long stoppedNanos;
+
+    private boolean hasRun;
+    private String refusal = "";
+
+    LocalJob(JobEntry entry, LongSupplier nanos) {
+        this.entry = entry;
+        this.nanos = nanos;
+        this.stoppedNanos = nanos.getAsLong();
+    }
+
+    JobEntry entry() {
+        return entry;
+    }
+
+    void update(JobEntry newest, JobConnection connection, Report report) {
+        installed = installed.filter(_ -> newest.prefixes().equals(entry.prefixes()));
+        entry = newest;
+        reports.put(connection, report);
+        refusal = report.result().cursor().isEmpty() ? refusal : "";
+    }
+
+    /// The map forgets a deletion after a while, and the message of a write that was replaced. So an earlier answer
+    /// can know more, unless it is a staged value, which a rollout can have withdrawn.
+    void setInstalled(Optional<JobStatus.Change> found) {
+        Optional<JobStatus.Change> known =
+                installed.filter(old -> found.map(each -> each.id().equals(old.id())
+                                || !old.isStaged() && old.time().isAfter(each.time()))
+                        .orElse(!old.isStaged()));
+        installed = known.or(() -> found);
+    }
+
+    void disconnect(JobConnection connection, String reason) {
+        Report last = reports.remove(connection);
+        if (last != null && (entry.isOld() || !last.result().cursor().isEmpty())) {
+            stoppedNanos = nanos.getAsLong();
+            hasRun = true;
+        }
+        refusal = reason.isEmpty() ? refusal : printable(reason);
+    }
+
+    boolean isConnected() {
+        return !reports.isEmpty();
+    }
+
+    boolean isWatching() {
+        return reports.values().stream().anyMatch(Report::isWatching);
+    }
+
+    /// Whether the job is away for longer than a new connection needs.
+    boolean isOverdue() {
+        return !isConnected() && (!refusal.isEmpty() || since(stoppedNanos).compareTo(RECONNECT_TIME) >= 0);
+    }
+
+    private Duration since(long start) {
+        return Duration.ofNanos(nanos.getAsLong() - start);
+    }
+
+    private static String printable(String text) {
+        return MalformedException.printable(text, MAX_TEXT_CHARACTERS);
+    }
+
+    String describeStop() {
+        if (!refusal.isEmpty()) {
+            return "stopped: the node has ended its watch: " + refusal;
+        }
+        return hasRun ? "stopped for " + LocalConsumer.roughly(since(stoppedNanos)) : "stopped";
+    }
+
+    Answer status() {
+        if (entry.isOld()) {
+            return new Answer(State.UNKNOWN.label(), "unknown: the job runs release 0.5", Optional.empty());
+        } else if (!isConnected()) {
+            return status(State.STOPPED, describeStop());
+        } else if (reports.values().stream().anyMatch(this::isSilent)) {
+            return status(State.STUCK, "stuck: silent for more than a minute");
+        }
+        return reports.values().stream()
+                .map(each -> each.result().failure().isEmpty()
+                        ? each.problem()
+                        : each.result().failure())
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .map(problem -> status(State.FAILING, "failing: " + printable(problem)))
+                .orElseGet(() -> status(State.RUNNING, describeRun()));
+    }
+
+    private boolean isSilent(Report report) {
+        return since(report.nanos()).compareTo(MAX_SILENCE) > 0;
+    }
+
+    private String describeRun() {
+        if (reports.values().stream().anyMatch(each -> each.result().cursor().isEmpty())) {
+            return "starting";
+        }
+        return reports.values().stream().anyMatch(each -> each.result().isBehind()) ? "applying a change" : "running";
+    }
+
+    private Answer status(State state, String description) {
+        return new Answer(state.label(), description, installed);
+    }
+
+    /// @param contains whether a cursor contains the awaited change
+    Answer result(Predicate<String> contains) {
+        if (!isConnected()) {
+            return result(ConsumerResult.State.STOPPED, describeStop());
+        } else if (entry.isOld()) {
+            return result(ConsumerResult.State.UNKNOWN, status().description());
+        }
+        Answer worst = result(ConsumerResult.State.HANDLED, "handled");
+        for (Report each : reports.values()) {
+            String failure = printable(each.result().failure());
+            if (!contains.test(each.result().cursor())) {
+                worst = failure.isEmpty()
+                        ? result(ConsumerResult.State.WAITING, "has not applied the change yet")
+                        : result(ConsumerResult.State.FAILING, "failing: " + failure);
+            } else if (!failure.isEmpty()) {
+                return result(ConsumerResult.State.FAILED, "failed: " + failure);
+            }
+        }
+        return worst;
+    }
+
+    private static Answer result(ConsumerResult.State state, String description) {
+        return new Answer(state.label(), description, Optional.empty());
+    }
+}

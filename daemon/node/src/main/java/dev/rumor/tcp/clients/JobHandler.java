@@ -1,0 +1,74 @@
+package dev.rumor.tcp.clients;
+
+import dev.rumor.api.JobConnection;
+import dev.rumor.api.JobWatch;
+import dev.rumor.api.Session;
+import dev.rumor.client.JobReport;
+import dev.rumor.wire.clients.Request;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Tells the node about the job on one connection. It belongs to the event loop of the connection.
+@NullMarked
+final class JobHandler {
+
+    private final Session session;
+
+    private Optional<JobConnection> connection = Optional.empty();
+    private boolean hasReported;
+    private boolean awaitsBatch;
+
+    JobHandler(Session session) {
+        this.session = session;
+    }
+
+    /// The first report of a job precedes its watch.
+    void report(Request.Watcher report) {
+        report.job().ifPresent(job -> {
+            hasReported = true;
+            report(report.name(), job, report.problem());
+        });
+    }
+
+    private void report(String name, JobReport job, String problem) {
+        connection = connection.or(() -> session.jobs().connect(name));
+        connection.ifPresent(open -> open.report(job, problem));
+    }
+
+    /// A single run or a dry run is no gate, so the node does not learn of it.
+    void watch(Request.Watch watch) {
+        watch.job().filter(JobWatch::isGate).ifPresent(job -> {
+            awaitsBatch = true;
+            if (!hasReported) {
+                report(job.name(), new JobReport("", "", job.prefixes(), List.of(), JobReport.Result.NONE), "");
+            }
+        });
+    }
+
+    /// Call this for each batch of a read.
+    void batchSent() {
+        if (awaitsBatch) {
+            awaitsBatch = false;
+            connection.ifPresent(JobConnection::watching);
+        }
+    }
+
+    /// The node ends the watch for good. Returns whether it remembers the job, whose finding then has the reason.
+    boolean refuse(String reason) {
+        boolean isRemembered = hasReported && connection.isPresent();
+        close(reason);
+        return isRemembered;
+    }
+
+    void endRead() {
+        close("");
+    }
+
+    private void close(String reason) {
+        connection.ifPresent(open -> open.close(reason));
+        connection = Optional.empty();
+        hasReported = false;
+        awaitsBatch = false;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.rumor.wire.clients;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.JobFiles;
+import dev.rumor.client.JobMessages;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.protocol.ConsumerMapper;
+import dev.rumor.client.protocol.JobMapper;
+import dev.rumor.proto.client.v2.AwaitJobsRequest;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.JobsRequest;
+import dev.rumor.proto.client.v2.RetainJobsRequest;
+import dev.rumor.proto.client.v2.WatcherReport;
+import dev.rumor.wire.clients.ClientOperation.Size;
+import dev.rumor.wire.frame.FieldLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// The operations about jobs. Their reports belong to a watch, and they are removed like consumers.
+@NullMarked
+final class JobOperations {
+
+    static final ClientOperation<JobsRequest, List<JobStatus>> LIST = new ClientOperation<>(
+            "jobs",
+            "jobs",
+            Size.LARGE,
+            ClientRequest::hasJobs,
+            ClientRequest::getJobs,
+            (caller, request) -> caller.session().jobs().list(request.getHost()),
+            (reply, _, jobs) -> reply.setJobs(JobMapper.toProtobuf(jobs)));
+
+    static final ClientOperation<AwaitJobsRequest, List<ConsumerResult>> AWAIT = new ClientOperation<>(
+            "await_jobs",
+            "job_results",
+            Size.LARGE,
+            ClientRequest::hasAwaitJobs,
+            ClientRequest::getAwaitJobs,
+            (caller, request) -> caller.session()
+                    .jobs()
+                    .await(
+                            request.getKeysList(),
+                            request.hasPrefix() ? Optional.of(request.getPrefix()) : Optional.empty(),
+                            Duration.ofMillis(Integer.toUnsignedLong(request.getWithinMs()))),
+            (reply, _, results) -> reply.setAwaitJobs(ConsumerMapper.resultsToProtobuf(results)),
+            limits -> limits.with(
+                    AwaitJobsRequest.getDescriptor(), AwaitJobsRequest.KEYS_FIELD_NUMBER, JobMessages.MAX_KEYS));
+
+    static final ClientOperation<JobFiles, Boolean> RETAIN = new ClientOperation<>(
+            "retain_jobs",
+            "jobs_retained",
+            Size.LARGE,
+            ClientRequest::hasRetainJobs,
+            request -> JobMapper.fromProtobuf(request.getRetainJobs()),
+            (caller, files) -> caller.session().jobs().retain(files),
+            (reply, _, isComplete) -> reply.getRetainJobsBuilder().setComplete(isComplete),
+            limits -> limits.with(
+                    RetainJobsRequest.getDescriptor(), RetainJobsRequest.JOBS_FIELD_NUMBER, JobFiles.MAX_DEFINITIONS));
+
+    static final List<ClientOperation<?, ?>> ALL = List.of(LIST, AWAIT, RETAIN);
+
+    private JobOperations() {}
+
+    static FieldLimits addLimitsOfReports(FieldLimits limits) {
+        Descriptor report = dev.rumor.proto.client.v2.JobReport.getDescriptor();
+        report.getFields()
+                .forEach(field -> limits.with(report, field.getNumber(), field.isRepeated() ? JobReport.MAX_ITEMS : 1));
+        return limits.with(WatcherReport.getDescriptor(), WatcherReport.JOB_REPORT_FIELD_NUMBER, 1);
+    }
+
+    static Request decode(long id, WatcherReport report) {
+        return new Request.Watcher(
+                id,
+                report.getName(),
+                report.getProblem(),
+                report.getJob(),
+                report.hasJobReport() ? Optional.of(JobMapper.fromProtobuf(report.getJobReport())) : Optional.empty());
+    }
+}

@@ -1,0 +1,79 @@
+package dev.rumor.wire.entries;
+
+import dev.rumor.client.JobReport;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.ManifestKey;
+import dev.rumor.proto.entries.v1.JobValue;
+import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// The replicated description of a job; see `JobValue` in consumers.proto.
+///
+/// @param prefixes its sources and the keys of their manifests, as far as its client may get them
+/// @param signers empty if they are unknown
+@NullMarked
+public record JobEntry(
+        String name,
+        String client,
+        String file,
+        String directory,
+        List<String> prefixes,
+        Optional<List<String>> signers) {
+
+    private static final FieldLimits LIMITS = new FieldLimits(JobValue.getDescriptor())
+            .with(JobValue.getDescriptor(), JobValue.PREFIXES_FIELD_NUMBER, JobReport.MAX_ITEMS)
+            .with(JobValue.getDescriptor(), JobValue.SIGNERS_FIELD_NUMBER, JobReport.MAX_ITEMS);
+
+    /// Whether `rumor apply` has a release before 0.6, and so reports no results.
+    public boolean isOld() {
+        return file.isEmpty();
+    }
+
+    public boolean uses(String key) {
+        return prefixes.stream().anyMatch(key::startsWith);
+    }
+
+    public boolean usesKeysIn(String prefix) {
+        return uses(prefix) || prefixes.stream().anyMatch(each -> each.startsWith(prefix));
+    }
+
+    /// A job needs no right for a manifest that does not exist, so those do not count.
+    public boolean isReadableWith(Rights rights) {
+        return prefixes.stream().allMatch(each -> ManifestKey.matches(each) || rights.allows(Rights.Action.GET, each));
+    }
+
+    public byte[] encode() {
+        return JobValue.newBuilder()
+                .setName(name)
+                .setClient(client)
+                .setFile(file)
+                .setDirectory(directory)
+                .addAllPrefixes(prefixes)
+                .addAllSigners(signers.orElse(List.of()))
+                .setSignersKnown(signers.isPresent())
+                .build()
+                .toByteArray();
+    }
+
+    /// Empty if the bytes are invalid.
+    public static Optional<JobEntry> decode(byte[] bytes) {
+        try {
+            JobValue value =
+                    ProtobufCodec.parse(ByteBuffer.wrap(bytes), JobValue.parser(), LIMITS, JobValue.getDescriptor());
+            return Optional.of(new JobEntry(
+                    value.getName(),
+                    value.getClient(),
+                    value.getFile(),
+                    value.getDirectory(),
+                    List.copyOf(value.getPrefixesList()),
+                    value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty()));
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
+    }
+}

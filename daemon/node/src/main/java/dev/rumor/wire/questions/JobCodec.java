@@ -1,0 +1,102 @@
+package dev.rumor.wire.questions;
+
+import dev.rumor.client.JobMessages;
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.protocol.JobMapper;
+import dev.rumor.proto.client.v2.JobsReply;
+import dev.rumor.proto.peer.v2.JobsQuery;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.frame.ProtobufCodec;
+import dev.rumor.wire.records.OriginCodec;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts the question about jobs in questions.proto, and its answer. Invalid content has an empty result.
+@NullMarked
+public final class JobCodec {
+
+    /// The number of jobs that a node remembers.
+    public static final int MAX_JOBS = 256;
+
+    private static final int MAX_ITEMS = 65_536;
+
+    private static final FieldLimits LIMITS = new FieldLimits(JobsQuery.getDescriptor())
+            .with(JobsQuery.getDescriptor(), JobsQuery.HOSTS_FIELD_NUMBER, ConsumerCodec.MAX_HOSTS)
+            .with(JobsQuery.getDescriptor(), JobsQuery.AFTER_FIELD_NUMBER, MAX_ITEMS)
+            .with(JobsQuery.getDescriptor(), JobsQuery.REMOVE_FIELD_NUMBER, MAX_ITEMS)
+            .with(JobsReply.getDescriptor(), JobsReply.JOBS_FIELD_NUMBER, MAX_JOBS);
+
+    /// @param hosts the members that answer
+    /// @param after asks whether the jobs have applied these records, instead of for their states
+    public record Inquiry(Set<String> hosts, Optional<Map<Origin, Long>> after, List<Long> removals) {
+
+        public boolean concerns(String member) {
+            return hosts.isEmpty() || hosts.contains(member);
+        }
+    }
+
+    /// @param state the label of a [dev.rumor.client.ConsumerResult.State] for an inquiry about records, and
+    ///     otherwise of a [dev.rumor.client.ConsumerStatus.State]
+    public record Answer(String state, String description, Optional<JobStatus.Change> installed) {}
+
+    private JobCodec() {}
+
+    /// Too many hosts are left out, so that all members with jobs answer.
+    public static byte[] encode(Inquiry inquiry) {
+        JobsQuery.Builder query = JobsQuery.newBuilder()
+                .addAllHosts(inquiry.hosts().size() <= ConsumerCodec.MAX_HOSTS ? inquiry.hosts() : List.of())
+                .setAwaits(inquiry.after().isPresent())
+                .addAllRemove(inquiry.removals());
+        inquiry.after().orElse(Map.of()).forEach((origin, number) -> query.putAfter(origin.toString(), number));
+        return query.build().toByteArray();
+    }
+
+    public static Optional<Inquiry> decodeInquiry(byte[] content) {
+        try {
+            JobsQuery query = ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), JobsQuery.parser(), LIMITS, JobsQuery.getDescriptor());
+            Map<Origin, Long> after = new HashMap<>();
+            for (Map.Entry<String, Long> each : query.getAfterMap().entrySet()) {
+                after.put(OriginCodec.decode(each.getKey()), each.getValue());
+            }
+            return Optional.of(new Inquiry(
+                    Set.copyOf(query.getHostsList()),
+                    query.getAwaits() ? Optional.of(after) : Optional.empty(),
+                    List.copyOf(query.getRemoveList())));
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param answers by the id of the job
+    public static byte[] encodeAnswers(Map<Long, Answer> answers) {
+        JobsReply.Builder reply = JobsReply.newBuilder();
+        answers.forEach((id, each) -> {
+            JobsReply.Job.Builder job =
+                    reply.addJobsBuilder().setId(id).setState(each.state()).setDescription(each.description());
+            each.installed().map(JobMapper::toProtobuf).ifPresent(job::setInstalled);
+        });
+        return reply.build().toByteArray();
+    }
+
+    public static Optional<Map<Long, Answer>> decodeAnswers(byte[] content) {
+        try {
+            Map<Long, Answer> answers = new HashMap<>();
+            ProtobufCodec.parse(ByteBuffer.wrap(content), JobsReply.parser(), LIMITS, JobsReply.getDescriptor())
+                    .getJobsList()
+                    .forEach(each -> answers.put(
+                            each.getId(),
+                            new Answer(each.getState(), each.getDescription(), JobMessages.installed(each))));
+            return Optional.of(answers);
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
+    }
+}
