@@ -4,6 +4,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Suggestion;
 import dev.rumor.client.text.Utf8;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +15,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// A TOML file without tables. Each error is a [RumorException] that names the line.
+/// A TOML file, or one of its [#tables]. Each error is a [RumorException] that names the line.
 @NullMarked
 public final class TomlSettings {
     private final String text;
     private final Map<String, DocumentNode> fields;
 
+    /// The position of the header of a table, or 0.
+    private final int offset;
+
+    private TomlSettings(String text, Map<String, DocumentNode> fields, int offset) {
+        this.text = text;
+        this.fields = fields;
+        this.offset = offset;
+    }
+
     private TomlSettings(byte[] content) {
+        offset = 0;
         text = Utf8.withoutMark(new String(content, StandardCharsets.UTF_8))
                 .replace("\r\n", "\n")
                 .replace('\r', '\n');
@@ -73,6 +84,38 @@ public final class TomlSettings {
         return OptionalLong.empty();
     }
 
+    /// The tables `[name."KEY"]` by their keys, in the order of the file.
+    public Map<String, TomlSettings> tables(String name, List<String> known) {
+        Map<String, TomlSettings> tables = new LinkedHashMap<>();
+        String form = "must be a table with a name in quotes, as in [" + name + ".\"*.key\"]";
+        if (!(fields.getOrDefault(name, new DocumentNode.Mapping(0, Map.of())) instanceof DocumentNode.Mapping all)) {
+            throw error(name, form);
+        }
+        all.fields().forEach((key, node) -> {
+            int header = header(name, key);
+            if (!(node instanceof DocumentNode.Mapping mapping)
+                    || mapping.fields().values().stream().anyMatch(DocumentNode.Mapping.class::isInstance)) {
+                throw header == 0 ? error(name, form) : InputKey.error(lineAt(header), name + ": " + form);
+            }
+            TomlSettings table = new TomlSettings(text, mapping.fields(), header);
+            for (String each : mapping.fields().keySet()) {
+                if (!known.contains(each)) {
+                    String fix = "; write other settings above the first table";
+                    throw table.error(each, "a table has only " + String.join(", ", known) + fix);
+                }
+            }
+            tables.put(key, table);
+        });
+        return tables;
+    }
+
+    private int header(String name, String key) {
+        Matcher start = Pattern.compile("(?m)^[ \\t\\[]*[\"']?" + Pattern.quote(name) + "[\"']?[ \\t]*\\.[ \\t]*[\"']?"
+                        + Pattern.quote(key) + "[\"']?[ \\t]*[=.\\]]")
+                .matcher(text);
+        return start.find() ? start.start() : 0;
+    }
+
     public boolean flag(String name) {
         DocumentNode node = fields.get(name);
         if (node instanceof DocumentNode.Scalar value && value.text().matches("true|false")) {
@@ -102,11 +145,15 @@ public final class TomlSettings {
         return InputKey.error(line(name), InputKey.shorten(name) + ": " + problem);
     }
 
-    /// The library keeps no positions, but each name begins a line. Returns 0 for an absent name.
+    /// The library keeps no positions, but each name begins a line. For an absent name, returns the line of the
+    /// table, or 0.
     public int line(String name) {
         Matcher start = Pattern.compile("(?m)^[ \\t\\[]*[\"']?" + Pattern.quote(name) + "[\"']?[ \\t]*[=.\\]]")
                 .matcher(text);
-        return start.find() ? lineAt(start.start()) : 0;
+        if (start.find(offset)) {
+            return lineAt(start.start());
+        }
+        return offset == 0 ? 0 : lineAt(offset);
     }
 
     private int lineAt(int position) {

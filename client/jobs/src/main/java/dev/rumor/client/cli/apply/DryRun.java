@@ -3,6 +3,7 @@ package dev.rumor.client.cli.apply;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.watch.FileLayout;
 import dev.rumor.client.cli.watch.FilePaths;
 import dev.rumor.client.cli.watch.FileSet;
 import dev.rumor.client.text.HiddenValues;
@@ -54,22 +55,29 @@ record DryRun(
     }
 
     private void compare(Renderer renderer, JobData data, KeyDiff diff) throws StepFailure {
-        Map<String, byte[]> after = renderer.render(data).files();
+        Map<String, byte[]> rendered = renderer.render(data).files();
+        layout().unusedRules(rendered.keySet()).forEach(log);
+        Map<String, byte[]> after = layout().place(rendered);
         Map<String, byte[]> before = undeployed.isEmpty() ? installed(renderer, after.keySet()) : deployed(renderer);
         SortedSet<String> paths = new TreeSet<>(before.keySet());
         paths.addAll(after.keySet());
         paths.removeIf(path -> Arrays.equals(before.get(path), after.get(path)));
-        Path directory = layers.job().target().directory().orElse(Path.of(""));
+        Path directory = layout().directory();
         paths.forEach(path -> diff.printFile(directory.resolve(path).toString(), before.get(path), after.get(path)));
         diff.out().flush();
         log.accept("would change " + paths.size() + (paths.size() == 1 ? " file" : " files"));
     }
 
+    private FileLayout layout() {
+        Job.Target target = layers.job().target();
+        return target.layout(target.directory().orElse(Path.of("")));
+    }
+
     /// A pull request can contain the first version, or the fix of a broken one.
     private Map<String, byte[]> deployed(Renderer renderer) {
         try {
-            return renderer.render(new JobData(layers.merge(state.keys()).keys(), state.instances()))
-                    .files();
+            JobData data = new JobData(layers.merge(state.keys()).keys(), state.instances());
+            return layout().place(renderer.render(data).files());
         } catch (StepFailure | RumorException e) {
             log.accept("all files count as new, because the deployed keys fail: " + e.getMessage());
             return Map.of();
@@ -80,13 +88,17 @@ record DryRun(
         Optional<Path> directory = layers.job().target().directory();
         if (directory.isEmpty()) {
             return Map.of();
-        } else if (layers.job().identity().isPresent()) {
-            JobData saved = new SavedData(directory.get().resolve(FilePaths.RESERVED), layers).data();
-            log.accept("the files can contain secrets, so this is a comparison with the last applied keys");
-            return saved == null ? Map.of() : renderer.render(saved).files();
         }
         try {
-            return FileSet.read(directory.get(), paths);
+            if (layers.job().identity().isEmpty()) {
+                return FileSet.read(directory.get(), paths);
+            }
+            JobData saved = new SavedData(directory.get().resolve(FilePaths.RESERVED), layers).data();
+            log.accept("the files can contain secrets, so this is a comparison with the last applied keys");
+            return saved == null
+                    ? Map.of()
+                    : FileSet.placeAsInstalled(
+                            directory.get(), renderer.render(saved).files());
         } catch (IOException e) {
             throw RumorException.failed(JobFile.cannotRead(directory.get(), e));
         }
