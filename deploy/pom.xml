@@ -149,6 +149,11 @@
                 </data>
                 <data>
                   <type>file</type>
+                  <src>${project.basedir}/systemd/rumor-files@.service</src>
+                  <dst>/usr/lib/systemd/system/rumor-files@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
                   <src>${project.basedir}/systemd/rumor-watch@.service</src>
                   <dst>/usr/lib/systemd/system/rumor-watch@.service</dst>
                 </data>

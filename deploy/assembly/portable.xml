@@ -29,6 +29,9 @@
       <source>systemd/rumor-apply.service</source>
     </file>
     <file>
+      <source>systemd/rumor-files@.service</source>
+    </file>
+    <file>
       <source>systemd/rumor-watch@.service</source>
     </file>
     <file>

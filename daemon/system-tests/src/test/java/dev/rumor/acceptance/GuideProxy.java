@@ -28,6 +28,7 @@ final class GuideProxy implements AutoCloseable {
     /// Like the units of Debian, a reload only sends a signal.
     private static final String SYSTEMCTL = """
         case $* in
+            'reset-failed '*) exit ;;
             'reload-or-restart nginx') signal=HUP start=bin/nginx ;;
             'reload-or-restart haproxy') signal=USR2 start="haproxy -W -D -f conf.d/haproxy.cfg -p proxy.pid" ;;
             *) exit 1 ;;

@@ -4,43 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
-import dev.rumor.deploy.Checkout;
-import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Installs the Debian package in a container that runs the systemd of this machine, without its other services.
+/// Installs the Debian package on a [SystemdHost].
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @OneAtATime
 @Tag("packages")
 class SystemdServiceIT {
-
-    private static final String ARCHIVE_SYSTEMD = """
-        programs="$(command -v systemctl) $(find /lib/systemd/ -type f -name systemd -o -name systemd-executor)"
-        libraries=$(ldd $programs | sed -n 's/.* => \\(.*\\) (.*/\\1/p' | sort -u)
-        tar --create --dereference --file "$0/systemd.tar" $programs $libraries
-        """;
-
-    private static final String BOOT = """
-        tar --extract --skip-old-files --keep-directory-symlink --file /host/systemd.tar --directory /
-        rm -f /usr/sbin/policy-rc.d
-        mkdir -p /etc/systemd/system/rumor.service.d
-        cd /etc/systemd/system
-        for each in default sysinit; do echo '[Unit]' >$each.target; done
-        printf '[Service]\\nStandardOutput=append:/var/log/rumor\\n' >rumor.service.d/log.conf
-        mount -t tmpfs tmpfs /sys/fs/cgroup
-        mount -t cgroup2 cgroup2 /sys/fs/cgroup
-        exec /lib/systemd/systemd
-        """;
 
     /// Only the user `consul` can read the directory. The second check needs to see a process of root.
     private static final String CONSUL_DIRECTORY = """
@@ -58,40 +36,13 @@ class SystemdServiceIT {
         printf '[Service]\\nProtectProc=default\\n' >/etc/systemd/system/rumor.service.d/override.conf
         """;
 
-    private String host;
+    @AutoClose
+    private SystemdHost host;
 
     @BeforeEach
     void boot(RumorImage built, @TempDir Path directory) {
-        ExternalTool.required("systemctl");
-        Docker.execute(List.of("sh", "-ec", ARCHIVE_SYSTEMD, directory.toString()), Map.of());
-        host = Docker.run(
-                "run",
-                "--detach",
-                "--tty",
-                "--network=none",
-                "--env=container=docker",
-                // systemd mounts file systems for itself and for the sandbox of the service.
-                "--cap-add=SYS_ADMIN",
-                "--security-opt=apparmor=unconfined",
-                // With ProtectProc, systemd cannot otherwise see the process for which it sets up PrivateUsers.
-                "--cap-add=SYS_PTRACE",
-                "--cgroupns=private",
-                "--tmpfs=/run",
-                "--volume=" + directory + ":/host:ro",
-                "--volume=" + Checkout.ROOT.resolve("deploy/target/release") + ":/packages:ro",
-                RumorImage.DEBIAN,
-                "sh",
-                "-ec",
-                BOOT);
-        await("systemd")
-                .until(() -> sh("systemctl is-active default.target || true").equals("active"));
-    }
-
-    @AfterEach
-    void removeHost() {
-        if (host != null) {
-            Docker.run("rm", "--force", "--volumes", host);
-        }
+        host = new SystemdHost(directory);
+        host.awaitSystemd();
     }
 
     @Test
@@ -139,6 +90,6 @@ class SystemdServiceIT {
     }
 
     private String sh(String script) {
-        return Docker.run("exec", host, "timeout", TestTimeout.OPTION, "bash", "-c", script);
+        return host.sh(script);
     }
 }

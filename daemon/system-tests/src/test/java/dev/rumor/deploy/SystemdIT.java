@@ -22,8 +22,9 @@ class SystemdIT {
     @Test
     void theUnitsHaveNoWarnings() throws IOException {
         String watch = unit("rumor-watch@.service").replace("@", "@nginx");
+        String files = unit("rumor-files@.service").replace("@", "@nginx");
         assertThat(ExternalTool.required("systemd-analyze")
-                        .run("", "verify", "--man=no", unit("rumor.service"), unit("rumor-apply.service"), watch))
+                        .run("", "verify", "--man=no", unit("rumor.service"), unit("rumor-apply.service"), watch, files))
                 .isEmpty();
     }
 

@@ -60,6 +60,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private Path path = Path.of("");
     private String member = "";
     private boolean once;
+    private boolean beforeStart;
     private boolean dryRun;
     private boolean withholdsSecrets;
 
@@ -67,6 +68,11 @@ public final class ApplyCommand implements Callable<Integer> {
         this.stdio = stdio;
         spec = node.addTo(new CommandBuilder("apply", this, DESCRIPTION)
                 .flag("--once", "Apply the current state, and exit.", on -> once = on)
+                .flag(
+                        "--before-start",
+                        "For programs that have not started: install and check the files without reload and confirm, "
+                                + "and exit. If that fails, keep the previous files, or wait for the first ones.",
+                        on -> beforeStart = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
                 .flag(
                         "--withhold-secrets",
@@ -94,21 +100,18 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
-            throw usage("--with and --as need --dry-run");
-        } else if (!dryRun && withholdsSecrets) {
-            throw usage("--withhold-secrets needs --dry-run");
-        } else if (!dryRun && node.namesSeveral()) {
-            throw usage("a job has the name and the tags of its daemon, so name only one node");
-        }
+        checkOptions();
         Semaphore hangups = new Semaphore(0);
-        if (once || dryRun) {
-            Hangup.restoreDefault();
-        } else {
+        boolean follows = !once && !dryRun && !beforeStart;
+        if (follows) {
             Hangup.handle(hangups::release);
+        } else {
+            Hangup.restoreDefault();
         }
         JobList list = JobList.read(path, !dryRun, Set.of());
-        if (!once && !dryRun && (Files.isDirectory(path) || list.errors().isEmpty())) {
+        if (beforeStart && !list.names().isEmpty()) {
+            return awaitFiles();
+        } else if (follows && (Files.isDirectory(path) || list.errors().isEmpty())) {
             follow(list, hangups);
         }
         list.errors().values().forEach(stdio::printError);
@@ -127,6 +130,18 @@ public final class ApplyCommand implements Callable<Integer> {
         return list.errors().isEmpty() ? code : ExitCode.FAILED.number();
     }
 
+    private void checkOptions() {
+        if (!dryRun && (!member.isEmpty() || !CommandBuilder.values(with).isEmpty())) {
+            throw usage("--with and --as need --dry-run");
+        } else if (!dryRun && withholdsSecrets) {
+            throw usage("--withhold-secrets needs --dry-run");
+        } else if (beforeStart && (once || dryRun)) {
+            throw usage("--before-start cannot be combined with --once or --dry-run");
+        } else if (!dryRun && node.namesSeveral()) {
+            throw usage("a job has the name and the tags of its daemon, so name only one node");
+        }
+    }
+
     /// Never returns.
     private void follow(JobList list, Semaphore hangups) throws InterruptedException {
         if (list.jobs().isEmpty() && list.handlers().isEmpty()) {
@@ -135,6 +150,14 @@ public final class ApplyCommand implements Callable<Integer> {
         try (RunningJobs jobs = new RunningJobs(path, list, node, stdio::printError)) {
             Runtime.getRuntime().addShutdownHook(new Thread(jobs::close, "rumor-stop-jobs"));
             jobs.follow(hangups);
+        }
+    }
+
+    private int awaitFiles() throws InterruptedException {
+        try (BeforeStart start = new BeforeStart(path, node, stdio::printError)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(start::close, "rumor-stop-job"));
+            start.awaitFiles();
+            return ExitCode.DONE.number();
         }
     }
 

@@ -80,8 +80,26 @@ final class JobRun implements AutoCloseable {
 
     /// Returns whether the program runs with the current keys.
     boolean applyOnce() throws InterruptedException {
+        return applyOnce(false);
+    }
+
+    /// Installs and checks the current files, and returns whether they have passed. The next run of the job reloads
+    /// the program, and returns to the last working keys if that fails.
+    boolean applyBeforeStart() throws InterruptedException {
+        return applyOnce(
+                job.commands().reload().isPresent() || job.commands().confirm().isPresent());
+    }
+
+    boolean hasFiles() {
+        return !files.lastGood().isEmpty();
+    }
+
+    private boolean applyOnce(boolean defersReload) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
         JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
+        if (defersReload) {
+            updater.deferReload();
+        }
         JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
         JobUpdater.Outcome outcome;
         turn.take();

@@ -1,0 +1,86 @@
+package dev.rumor.client.cli.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+class TurnsTest {
+    private final Turns turns = new Turns();
+    private final List<String> order = new CopyOnWriteArrayList<>();
+
+    private Turns.Turn turn(String check, String reload) {
+        return turns.of(new Job.Commands(
+                Optional.ofNullable(check),
+                Optional.ofNullable(reload),
+                Optional.empty(),
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO));
+    }
+
+    /// Returns when the job has had its turn, or waits for it.
+    private Thread run(String name, String check, String reload) {
+        Turns.Turn turn = turn(check, reload);
+        Thread thread = new Thread(() -> {
+            try {
+                turn.take();
+                order.add(name);
+            } catch (InterruptedException e) {
+                order.add("stopped " + name);
+            } finally {
+                turn.release();
+            }
+        });
+        thread.start();
+        while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+            Thread.yield();
+        }
+        return thread;
+    }
+
+    @Test
+    void onlyJobsThatShareACommandWithTheRunningOneWait() throws InterruptedException {
+        Turns.Turn running = turn("check", "reload");
+        running.take();
+        Thread sameCheck = run("same check", " check\n", "other reload");
+        Thread sameReload = run("same reload", null, "reload");
+        run("like a waiting one", null, "other reload").join();
+        run("no commands", null, null).join();
+        assertThat(order).containsExactly("like a waiting one", "no commands");
+
+        running.release();
+        sameCheck.join();
+        sameReload.join();
+        assertThat(order).contains("same check", "same reload");
+    }
+
+    @Test
+    void aBusyJobCannotOvertakeTheWaitingOnes() throws InterruptedException {
+        Turns.Turn busy = turn("check", null);
+        busy.take();
+        run("first", "check", null);
+        run("second", "check", null);
+        busy.release();
+        busy.take();
+        assertThat(order).containsExactly("first", "second");
+    }
+
+    @Test
+    void aJobThatStopsWhileItWaitsDoesNotEndTheTurnOfAnother() throws InterruptedException {
+        Turns.Turn running = turn("check", null);
+        running.take();
+        Thread stopped = run("first", "check", null);
+        stopped.interrupt();
+        stopped.join();
+        Thread next = run("second", "check", null);
+        assertThat(order).containsExactly("stopped first");
+
+        running.release();
+        next.join();
+        assertThat(order).endsWith("second");
+    }
+}
