@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The keys that affect the output of a job, whether they exist or not. See [KeyWatch#reportScope].
+/// The keys that had a part in the current output of a job, whether they exist or not. See [KeyWatch#reportScope].
 ///
 /// @param sources prefixes, the strongest last; the *name* of a key is the text after its source
 /// @param patterns of names, as in [SchemaRule#pattern]

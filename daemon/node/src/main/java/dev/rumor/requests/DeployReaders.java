@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 record DeployReaders(Session session) {
 
     CompletableFuture<NodeException> refusal(UntestableKeyException problem) {
+        if (problem.hasOnlyStoppedJobs()) {
+            return CompletableFuture.completedFuture(new NodeException(ErrorCode.INVALID, String.valueOf(problem.getMessage())));
+        }
         return usage(problem.key())
                 .thenApply(usage ->
                         new NodeException(ErrorCode.INVALID, problem.getMessage() + "; " + ReaderText.advice(usage)));

@@ -1,5 +1,6 @@
 package dev.rumor.rollouts;
 
+import java.util.function.Predicate;
 import dev.rumor.api.Batches;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
@@ -37,7 +38,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,35 +110,23 @@ public final class CommandGates {
     synchronized void setShown(Map<Long, Map<String, KeyValue>> values) {
         shown = values;
         Set<Long> marks = values.keySet();
-        commands.forEach(each -> each.failedInScope.retainAll(marks));
+        commands.forEach(each -> each.needed.keySet().retainAll(marks));
         commands.forEach(each -> each.failures.keySet().retainAll(marks));
         commands.removeIf(each -> each.isClosed && Collections.disjoint(each.shownAtClose, marks));
     }
 
-    synchronized boolean hasJobs() {
-        return commands.stream().anyMatch(each -> each.scope.isPresent());
-    }
-
-    /// @param held the names of the gates when the member staged the values
-    /// @param planned see [dev.rumor.usage.LocalUsers#plannedJobs]
     /// @param isSoaking a watcher may end after the member has become healthy
     synchronized List<Gate> gates(
-            List<String> keys,
-            long mark,
-            List<String> held,
-            Map<String, List<String>> planned,
-            BooleanSupplier isSoaking) {
+            List<String> keys, long mark, BooleanSupplier isSoaking) {
         List<Gate> gates = new ArrayList<>();
         for (Command each : commands) {
-            Set<String> covered = each.plannedKeys(keys, planned);
-            boolean isBound = !covered.isEmpty() || each.isBound(keys, mark, held);
-            covered.addAll(each.affected(keys));
-            String failure = isBound || each.scope.isEmpty() ? each.failures.get(mark) : null;
-            if ((isBound || !covered.isEmpty())
+            List<String> covered = each.watched(keys);
+            String failure = each.failures.get(mark);
+            if (!covered.isEmpty()
                     && (!each.isClosed
                             || failure != null
                             || each.shownAtClose.contains(mark) && isSoaking.getAsBoolean())) {
-                gates.add(each.gate(mark, failure, List.copyOf(covered)));
+                gates.add(each.gate(mark, failure, covered));
             }
         }
         return gates;
@@ -189,8 +178,8 @@ public final class CommandGates {
         private final Supplier<Rights> rights;
         private final Map<Long, String> failures = new HashMap<>();
 
-        /// The marks of the values that affected the job when it failed.
-        private final Set<Long> failedInScope = new HashSet<>();
+        /// The staged keys that had a part in the files of a job, by their mark.
+        private final Map<Long, Set<String>> needed = new HashMap<>();
 
         private Optional<KeyScope> scope;
         private Set<Long> applied = Set.of();
@@ -209,7 +198,7 @@ public final class CommandGates {
         Command(Watcher watcher, Optional<KeyScope> scope, Supplier<Rights> rights) {
             this.watcher = watcher;
             this.name = scope.isPresent()
-                    ? CommandUse.gateOfJob(watcher.program())
+                    ? "the job '" + watcher.program() + "'"
                     : "the command '" + watcher.program() + "'";
             this.scope = scope;
             this.rights = rights;
@@ -228,43 +217,26 @@ public final class CommandGates {
 
         void replace(Command earlier) {
             failures.putAll(earlier.failures);
-            failedInScope.addAll(earlier.failedInScope);
+            
             commands.remove(earlier);
         }
 
-        List<String> affected(List<String> keys) {
-            List<String> watched = CommandUse.watched(keys, watcher.prefixes(), rights.get());
-            return scope.map(each -> each.affected(watched)).orElse(watched);
+        List<String> watched(List<String> keys) {
+            return CommandUse.watched(keys, watcher.prefixes(), rights.get());
         }
 
-        Set<String> plannedKeys(List<String> keys, Map<String, List<String>> planned) {
-            return keys.stream()
-                    .filter(key -> planned.getOrDefault(key, List.of()).contains(name) && mayGet(key))
-                    .collect(Collectors.toCollection(LinkedHashSet::new));
+        private Set<String> needed(long mark) {
+            return needed.computeIfAbsent(mark, any -> new HashSet<>());
         }
 
-        /// Whether a job remains a gate, whatever its current scope is.
-        boolean isBound(List<String> keys, long mark, List<String> held) {
-            return failedInScope.contains(mark)
-                    || scope.isPresent() && held.contains(name) && keys.stream().anyMatch(this::mayGet);
-        }
-
-        private boolean mayGet(String key) {
-            return rights.get().allows(Rights.Action.GET, key);
-        }
-
-        /// Notes the staged values that affect a job, and returns their marks.
-        private Set<Long> receive(Set<Long> marks) {
-            Set<Long> affecting = new HashSet<>();
-            shown.forEach((mark, values) -> {
-                if (scope.isPresent() && marks.contains(mark)) {
-                    for (String key : affected(List.copyOf(values.keySet()))) {
-                        receipts.accept(values.get(key), watcher.client());
-                        affecting.add(mark);
-                    }
+        /// The scope describes the files that the job has just made. For a single key, it assumes nothing.
+        private void noteResult(KeyScope result, long mark, Map<String, KeyValue> values) {
+            for (String key : watched(List.copyOf(values.keySet()))) {
+                if (needed(mark).contains(key) || !result.affected(List.of(key)).isEmpty()) {
+                    needed(mark).add(key);
+                    receipts.accept(values.get(key), watcher.client());
                 }
-            });
-            return affecting;
+            }
         }
 
         Gate gate(long mark, @Nullable String failure, List<String> keys) {
@@ -275,8 +247,12 @@ public final class CommandGates {
                 return Gate.command(
                         name, Verdict.FAILING, scope.isPresent() ? "it has ended" : "its watcher has ended", keys);
             }
-            return Gate.command(
-                    name, !isClosed && applied.contains(mark) ? Verdict.PASSING : Verdict.PENDING, "", keys);
+            if (isClosed || !applied.contains(mark)) {
+                return Gate.command(name, Verdict.PENDING, "", keys);
+            }
+            Predicate<String> isNeeded = key -> scope.isEmpty() || needed(mark).contains(key);
+            return Gate.command(name, Verdict.PASSING, "", keys.stream().filter(isNeeded).toList())
+                    .withUnneeded(keys.stream().filter(isNeeded.negate()).toList());
         }
 
         boolean hasRecentFailure() {
@@ -321,14 +297,18 @@ public final class CommandGates {
 
         @Override
         public void setScope(KeyScope newest) {
-            change(() -> scope = scope.map(old -> newest));
+            change(() -> {
+                // A scope lists a manifest only until a new one has released the keys that the job was ignoring.
+                scope.ifPresent(old -> shown.keySet().forEach(mark -> needed(mark).addAll(old.manifests())));
+                scope = scope.map(old -> newest);
+            });
         }
 
         @Override
         public void succeeded(String cursor) {
             change(() -> {
                 applied = marks(cursor);
-                receive(applied);
+                shown.forEach((mark, values) -> scope.filter(any -> applied.contains(mark)).ifPresent(result -> noteResult(result, mark, values)));
                 reported = hash(cursor);
                 hasFailed = false;
                 // The stable values return within moments, and the operator has not seen the output yet.
@@ -342,7 +322,7 @@ public final class CommandGates {
                 Set<Long> marks = position(cursor).map(StagedValues::marksIn).orElse(Set.of());
                 String text = scope.isPresent() ? ShortText.first(reason, MAX_JOB_REASON_CHARACTERS) : shorten(reason);
                 marks.stream().filter(shown::containsKey).forEach(mark -> failures.putIfAbsent(mark, text));
-                failedInScope.addAll(receive(marks));
+                
                 hasFailed = true;
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
                 lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), nanos.getAsLong()));

@@ -13,7 +13,7 @@ import dev.rumor.services.catalog.PublishedCatalog;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
-import dev.rumor.state.rollout.RolloutHost.Expected;
+
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
@@ -84,7 +84,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         CheckGates checks = new CheckGates(name, results, keys.map());
         OpenQuestions questions = new OpenQuestions(queries, loop);
         DeployTurns turns = new DeployTurns(queries, questions, keys, loop);
-        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions);
+        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions, keys.rollouts()::supportsWaves);
         parts = new Parts(
                 keys.rollouts(),
                 services.catalog(),
@@ -172,11 +172,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
 
     @Override
     public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
-        return gates(rollout, keys, sinceNanos, Expected.NONE);
-    }
-
-    @Override
-    public List<Gate> gates(String rollout, List<String> keys, long sinceNanos, Expected expected) {
+        
         Shown values = shown.get(rollout);
         CheckGates checks = parts().checks();
         Duration soak = values == null ? Duration.ZERO : values.soak();
@@ -184,10 +180,13 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
                 sinceNanos == Long.MIN_VALUE
                         ? checks.current()
                         : checks.since(parts().access().toNanoTime(sinceNanos), soak));
-        Map<String, List<String>> planned = commands.hasJobs() ? localUsers.plannedJobs(expected) : Map.of();
-        gates.addAll(commands.gates(
-                keys, values == null ? 0 : values.mark(), expected.gates(), planned, () -> isSoaking(rollout)));
+        gates.addAll(commands.gates(keys, values == null ? 0 : values.mark(), () -> isSoaking(rollout)));
         return gates;
+    }
+
+    @Override
+    public boolean hasStoppedJob(List<String> keys) {
+        return localUsers.hasStoppedJob(keys);
     }
 
     private boolean isSoaking(String rollout) {

@@ -43,7 +43,7 @@ final class ClientList {
     }
 
     /// An open read replaces the row of its client, and a command replaces its watcher.
-    List<Client> build(List<UsageTable.Row> rows, Collection<OpenRead> open, List<CommandUse> commands) {
+    List<Client> build(List<UsageTable.Row> rows, Collection<OpenRead> open, List<CommandUse> commands, List<CommandUse> stopped) {
         Map<Interest, Boolean> waiting = new HashMap<>();
         open.forEach(read -> read.interests.get().stream()
                 .filter(this::matches)
@@ -63,17 +63,38 @@ final class ClientList {
         commands.stream()
                 .filter(CommandUse::isRunningJob)
                 .forEach(job -> readers.keySet().removeIf(job::replaces));
+        stopped.forEach(job -> addStopped(job, commands, all));
         all.addAll(readers.values());
         all.sort(ORDER);
         return all;
     }
 
-    /// A question for a prefix ignores the names in a scope, or it could reveal them character by character.
+    /// The last failure of a job says more than its stop.
+    private void addStopped(CommandUse job, List<CommandUse> commands, List<Client> all) {
+        String name = job.command().program();
+        if (commands.stream().noneMatch(each -> !each.isOpen() && each.scope().isPresent() && each.command().program().equals(name))) {
+            Optional<Client> last = readers.entrySet().stream()
+                    .filter(each -> job.replaces(each.getKey()))
+                    .map(Map.Entry::getValue)
+                    .max(Comparator.comparing(Client::lastRead));
+            readers.keySet().removeIf(job::replaces);
+            job.interests().stream()
+                    .filter(each -> matches(each, job))
+                    .forEach(each -> all.add(new Client(
+                            last.map(Client::name).orElse(each.client()),
+                            each.key(),
+                            true,
+                            Kind.READ,
+                            last.map(Client::lastRead).orElse(Instant.ofEpochMilli(now)),
+                            "",
+                            Received.UNKNOWN,
+                            Optional.of(job.command()))));
+        }
+    }
+
+    /// Only a question for the manifest itself lists the manifests of a job.
     private boolean matches(Interest interest, CommandUse use) {
-        String key = narrowerKey(interest);
-        return use.isRunningJob() && (!question.isPrefix() || interest.ignores(key))
-                ? overlaps(interest) && !use.affected(List.of(key)).isEmpty()
-                : matches(interest);
+        return use.scope().isPresent() && !question.isPrefix() ? overlaps(interest) : matches(interest);
     }
 
     private boolean matches(Interest interest) {

@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import dev.rumor.api.JobWatch;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.security.Rights;
@@ -20,9 +21,10 @@ public record CommandUse(
         KeyUsage.Command command,
         Optional<KeyScope> scope) {
 
-    /// The name of a job among the gates of its member.
-    public static String gateOfJob(String job) {
-        return "the job '" + job + "'";
+    /// A member knows neither the client nor the rights of such a job.
+    static CommandUse ofStoppedJob(JobWatch job) {
+        var command = new KeyUsage.Command(job.name(), KeyUsage.CommandState.FAILED, "the job has stopped", "", false);
+        return new CommandUse("", job.prefixes(), Rights.ALL, false, false, command, Optional.of(KeyScope.all(job.prefixes())));
     }
 
     /// The keys that a watcher receives.
@@ -36,6 +38,7 @@ public record CommandUse(
         return watched(keys, prefixes, rights);
     }
 
+    /// The keys that are part of the current files, or can become so with a template among them.
     List<String> affected(List<String> keys) {
         List<String> watched = watched(keys);
         return scope.map(each -> each.affected(watched)).orElse(watched);
@@ -45,10 +48,9 @@ public record CommandUse(
         return isOpen && scope.isPresent();
     }
 
-    /// Whether the scope of this job counts instead of a read. An earlier run can have had another user or token.
+    /// Whether this job counts instead of a read. An earlier run can have had another user or token.
     boolean replaces(Interest read) {
-        return isRunningJob()
-                && read.belongsToJob(command.program())
+        return scope.isPresent() && read.belongsToJob(command.program())
                 && (read.client().equals(reader()) || rights.allows(Rights.Action.GET, read.key()));
     }
 

@@ -7,20 +7,20 @@ import java.util.List;
 /// A key or a prefix that one client reads. A prefix sorts directly before everything that it covers.
 record Interest(String client, String key, boolean isPrefix) implements Comparable<Interest> {
 
-    private static final String JOB = "/job:";
+    private static final String JOB = "job:";
 
-    /// Each job has its own rows, so that its scope can replace them without hiding another program of its client.
+    /// Each job has its own rows, so that it can replace them without hiding another program of its client.
     static String clientOfJob(String client, String job) {
-        return client + JOB + job;
+        return (client.isEmpty() ? "" : client + "/") + JOB + job;
     }
 
     boolean belongsToJob(String job) {
-        return client.endsWith(JOB + job);
+        return ("/" + client).endsWith("/" + JOB + job);
     }
 
     /// A job reads a manifest only to verify other keys.
     boolean ignores(String other) {
-        return ManifestKey.matches(other) && client.contains(JOB);
+        return ManifestKey.matches(other) && ("/" + client).contains("/" + JOB);
     }
 
     static List<Interest> ofPrefix(String client, String prefix, Rights rights) {

@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import java.util.function.BooleanSupplier;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.Host;
 import dev.rumor.client.KeyUsage.HostState;
@@ -33,12 +34,13 @@ public final class KeyUsers {
     private final OpenQuestions questions;
     private final QuestionBudget<ClientsQuestion, KeyUsage> budget = new QuestionBudget<>(System::nanoTime);
 
-    public KeyUsers(MemberQueries queries, LocalUsers local, Supplier<ShownKeys> shown, OpenQuestions questions) {
+    /// @param supportsWaves see [dev.rumor.state.rollout.Waves#areSupported]
+    public KeyUsers(MemberQueries queries, LocalUsers local, Supplier<ShownKeys> shown, OpenQuestions questions, BooleanSupplier supportsWaves) {
         this.queries = queries;
         this.questions = questions;
         questions.serve(
                 Topic.USES,
-                content -> UsageCodec.decodeKeys(content).map(local::answer).map(UsageCodec::encodeUses));
+                content -> UsageCodec.decodeKeys(content).map(keys -> local.answer(keys, supportsWaves.getAsBoolean())).map(UsageCodec::encodeUses));
         questions.serve(
                 Topic.CLIENTS,
                 content -> UsageCodec.decodeQuestion(content)

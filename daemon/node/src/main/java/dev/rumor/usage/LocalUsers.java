@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import java.util.stream.Stream;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
@@ -10,7 +11,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.map.StagedValues;
-import dev.rumor.state.rollout.RolloutHost.Expected;
+
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
 import dev.rumor.wire.questions.ForgetCodec;
@@ -38,12 +39,16 @@ public final class LocalUsers {
 
     private static final Duration SAVE_INTERVAL = Duration.ofHours(1);
 
+    /// After the start of the daemon, its jobs need a moment to connect again.
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(10);
+
     private final UsageTable table = new UsageTable(System::currentTimeMillis);
     private final Set<OpenRead> open = ConcurrentHashMap.newKeySet();
-    private final PlannedJobs planned = new PlannedJobs();
+    
     private final StagedReads staged;
     private final Supplier<List<CommandUse>> commands;
     private volatile Supplier<List<JobWatch>> stoppedJobs = List::of;
+    private volatile long startNanos = System.nanoTime();
     private volatile Optional<UsageFile> file = Optional.empty();
     private volatile Optional<Future<?>> timer = Optional.empty();
 
@@ -79,6 +84,7 @@ public final class LocalUsers {
     }
 
     public void start(ScheduledExecutorService loop) {
+        startNanos = System.nanoTime();
         timer = Optional.of(
                 loop.scheduleWithFixedDelay(this::refresh, 0, SAVE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
     }
@@ -130,33 +136,46 @@ public final class LocalUsers {
     }
 
     /// The strongest use of each key, for the plan of a rollout.
-    List<Use> answer(List<String> keys) {
+    ///
+    /// Each job whose sources contain a key is a user. A member has only one use for each key, so another reader
+    /// comes first unless the key is part of the current files.
+    ///
+    /// @param supportsWaves without waves, a canary must be a member whose current files need the key
+    List<Use> answer(List<String> keys, boolean supportsWaves) {
         List<CommandUse> current = commands.get();
-        Map<String, Use> uses = uses(keys, current);
-        planned.note(keys.stream().filter(key -> uses.get(key) == Use.COMMAND).toList(), jobs(current));
+        List<CommandUse> stopped = supportsWaves ? stopped() : List.of();
+        Map<String, Use> uses = uses(keys, current, stopped);
+        if (supportsWaves) {
+            boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
+            addJobs(uses, keys, jobs(current), Use.COMMAND);
+            addJobs(uses, keys, stopped, mayReturn ? Use.COMMAND : Use.STOPPED);
+        }
         return keys.stream().map(uses::get).toList();
     }
 
-    /// For each expected key, the gates of the jobs that have to test it.
-    public Map<String, List<String>> plannedJobs(Expected expected) {
-        return planned.find(expected, () -> jobs(commands.get()), keys -> {
-            Map<String, Use> uses = uses(keys, commands.get());
-            return keys.stream()
-                    .filter(key -> !uses.getOrDefault(key, Use.NONE).isUser())
-                    .toList();
-        });
+    private static void addJobs(Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, Use use) {
+        jobs.forEach(job -> job.watched(keys).forEach(key -> uses.merge(key, use, (other, own) -> other.isUser() ? other : own)));
+    }
+
+    /// See [dev.rumor.state.rollout.RolloutHost#hasStoppedJob].
+    public boolean hasStoppedJob(List<String> keys) {
+        return stopped().stream().anyMatch(job -> !job.watched(keys).isEmpty());
+    }
+
+    private List<CommandUse> stopped() {
+        return stoppedJobs.get().stream().map(CommandUse::ofStoppedJob).toList();
     }
 
     private static List<CommandUse> jobs(List<CommandUse> commands) {
         return commands.stream().filter(CommandUse::isRunningJob).toList();
     }
 
-    private Map<String, Use> uses(List<String> keys, List<CommandUse> current) {
+    private Map<String, Use> uses(List<String> keys, List<CommandUse> current, List<CommandUse> stopped) {
         NavigableMap<String, Use> uses = new TreeMap<>();
         Use unlisted = table.isComplete() ? Use.NONE : Use.UNKNOWN;
         keys.forEach(key -> uses.put(key, unlisted));
         List<CommandUse> jobs = jobs(current);
-        Predicate<Interest> counts = read -> jobs.stream().noneMatch(job -> job.replaces(read));
+        Predicate<Interest> counts = read -> Stream.concat(jobs.stream(), stopped.stream()).noneMatch(job -> job.replaces(read));
         open.stream()
                 .flatMap(read -> read.interests.get().stream())
                 .distinct()
@@ -202,7 +221,7 @@ public final class LocalUsers {
 
     KeyUsage.Host clients(UsageCodec.ClientsQuestion question, ShownKeys shown) {
         List<KeyUsage.Client> clients =
-                new ClientList(question, shown, table.now()).build(table.rows(), open, commands.get());
+                new ClientList(question, shown, table.now()).build(table.rows(), open, commands.get(), stopped());
         KeyUsage.HostState state = table.isComplete() ? KeyUsage.HostState.COMPLETE : KeyUsage.HostState.INCOMPLETE;
         return new KeyUsage.Host("", state, clients, false);
     }

@@ -32,7 +32,7 @@ class CommandGatesTest {
     }
 
     private Stream<Verdict> verdicts(boolean isSoaking) {
-        return gates.gates(List.of("app/a"), MARK, List.of(), Map.of(), () -> isSoaking).stream()
+        return gates.gates(List.of("app/a"), MARK, () -> isSoaking).stream()
                 .map(RolloutHost.Gate::verdict);
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.host.keys;
 
+import dev.rumor.state.rollout.Waves;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -89,6 +90,11 @@ public final class RolloutAccess {
     /// See [RolloutEngine#findUntestableKey].
     public Optional<UntestableKeyException> findUntestableKey(RolloutRequest request) {
         return engine.findUntestableKey(request);
+    }
+
+    /// See [Waves#areSupported].
+    public boolean supportsWaves() {
+        return Waves.areSupported(host.status());
     }
 
     public StagedValues staged() {

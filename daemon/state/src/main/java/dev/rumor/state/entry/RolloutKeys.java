@@ -44,6 +44,11 @@ public final class RolloutKeys {
         return NAME + id + "/substitute/";
     }
 
+    /// The name below which entries select some members of a stage before the others.
+    public static String waves(String id) {
+        return NAME + id + "/wave/";
+    }
+
     /// The name below which entries note the requests that leave no other entry with their author.
     public static String actions(String id, Enum<?> kind) {
         return NAME + id + "/action/" + kind.name() + "/";

@@ -80,11 +80,10 @@ final class EarlierFailures {
         }
         // A new signature corrects no value.
         BitSet manifests = Manifests.accompanying(items.stream().map(Item::key).toList());
-        boolean testsNoKey = IntStream.range(0, items.size()).noneMatch(target.groups()::canTest);
-        if (mayHaveReceived
-                && IntStream.range(0, items.size())
-                        .filter(k -> testsNoKey && !manifests.get(k)
-                                || target.groups().canTest(k))
+        int[] values = IntStream.range(0, items.size()).filter(k -> !manifests.get(k)).toArray();
+ boolean testsNoKey = IntStream.of(values).noneMatch(target.groups()::canTest);
+        if (mayHaveReceived && IntStream.of(values)
+                        .filter(k -> testsNoKey || target.groups().canTest(k))
                         .allMatch(k -> isRepeated(items.get(k)))) {
             withAllValues.add(target.origin().name());
         }

@@ -66,7 +66,15 @@ final class Rollout {
     /// Those of the definition, with the earlier stages of the substitutes.
     private final List<Target> targets;
 
+    /// The positions of the members that [Waves] have selected, and the groups that were tested before them.
+    private final BitSet inWaves = new BitSet();
+
+    private final BitSet testedBeforeWaves = new BitSet();
     private int stage;
+
+    /// The last stage that has selected all its members.
+    private int openStage;
+
     private long stageNanos;
     private RolloutEnd.@Nullable Cause cause;
 
@@ -127,12 +135,14 @@ final class Rollout {
 
     /// Call this after an entry of any rollout has changed.
     void update(Collection<Rollout> all, long nanos) {
-        for (int k = definition.stages().size() - 1; k > stage; k--) {
+        for (int k = definition.stages().size() - 1; k > openStage; k--) {
             if (visible(RolloutKeys.stage(id, k)) != null) {
-                stage = k;
+                openStage = k;
+                stage = Math.max(stage, k);
                 stageNanos = nanos;
             }
         }
+        map.listSystem(RolloutKeys.waves(id)).forEach(each -> addWave(each, nanos));
         map.listSystem(RolloutKeys.substitutes(id)).forEach(each -> addSubstitute(each, nanos));
         cause = Stream.of(RolloutEnd.Cause.values())
                 .filter(each -> visible(RolloutKeys.end(id, each)) != null)
@@ -164,6 +174,30 @@ final class Rollout {
         }
     }
 
+    /// The write that selects these members of a stage. An advancer has one key for each wave, so it cannot begin
+    /// two waves at once, and cannot replace the wave of another advancer.
+    Draft wave(int ofStage, BitSet positions, BitSet tested) {
+        Encoder value = new Encoder().number(ofStage).bytes(positions.toByteArray()).bytes(tested.toByteArray());
+        return Draft.put(SystemKeys.of(RolloutKeys.waves(id) + inWaves.cardinality() + "-" + advancer()), value.toBytes());
+    }
+
+    private void addWave(KeyEntry wave, long nanos) {
+        try {
+            Decoder decoder = new Decoder(wave.value());
+            int ofStage = (int) decoder.number("stage", definition.stages().size() - 1);
+            BitSet added = BitSet.valueOf(decoder.bytes());
+            testedBeforeWaves.or(BitSet.valueOf(decoder.bytes()));
+            added.andNot(inWaves);
+            if (!added.isEmpty()) {
+                inWaves.or(added);
+                stage = Math.max(stage, ofStage);
+                stageNanos = nanos;
+            }
+        } catch (InvalidStateException invalid) {
+            // The wave has selected no member, so the advancer writes the entry again.
+        }
+    }
+
     private boolean yieldsTo(Rollout other) {
         if (other.entry.version().compareTo(entry.version()) <= 0) {
             return false;
@@ -189,12 +223,23 @@ final class Rollout {
         return stageNanos;
     }
 
-    /// The position of the member among those of the stages that have begun, or -1.
+    /// Whether the current stage has selected only some of its members, see [Waves].
+    boolean isInWaves() {
+        return openStage < stage;
+    }
+
+    /// Whether the turn of the target at this position has come.
+    boolean hasBegun(int position) {
+        Target target = targets.get(position);
+        boolean isHeld = isInWaves() && target.stage() == stage && !inWaves.get(position);
+        return target.stage() <= stage && !isHeld;
+    }
+
+    /// The position of the member among those whose turn has come, or -1.
     int position(Origin member) {
         for (int k = 0; k < targets.size(); k++) {
             Target target = targets.get(k);
-            if (target.stage() <= stage
-                    && target.role().takesPart()
+            if (hasBegun(k) && target.role().takesPart()
                     && target.origin().equals(member)) {
                 return k;
             }
@@ -208,7 +253,9 @@ final class Rollout {
 
     BitSet testedInEarlierStages() {
         KeyEntry current = visible(RolloutKeys.stage(id, stage));
-        return current == null ? new BitSet() : BitSet.valueOf(current.value());
+        BitSet tested = current == null ? new BitSet() : BitSet.valueOf(current.value());
+        tested.or(testedBeforeWaves);
+        return tested;
     }
 
     boolean lacksApproval() {

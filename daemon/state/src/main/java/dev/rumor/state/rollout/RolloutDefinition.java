@@ -1,5 +1,6 @@
 package dev.rumor.state.rollout;
 
+import java.util.stream.IntStream;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// @param skipped the stable entries that already had the requested values, by their index in the request. Only the
 ///     status shows them
 /// @param coverage of each item, as known at the start
+/// @param ifUnneeded the coverage of each item if no running job needs it. Empty if a member of the cluster has an
+///     older release than 0.6, see [#usesResults]
 @NullMarked
 record RolloutDefinition(
         String starter,
@@ -41,7 +44,8 @@ record RolloutDefinition(
         SortedMap<Integer, KeyEntry> skipped,
         List<Coverage> coverage,
         List<String> services,
-        @Nullable Deployment deployment) {
+        @Nullable Deployment deployment,
+        List<Coverage> ifUnneeded) {
 
     static final int MAX_STAGES = 32;
     static final int MAX_SERVICES = 32;
@@ -92,7 +96,8 @@ record RolloutDefinition(
                 new TreeMap<>(),
                 Collections.nCopies(items.size(), Coverage.UNKNOWN),
                 List.of(),
-                null);
+ null,
+ List.of());
     }
 
     List<String> keys() {
@@ -121,6 +126,11 @@ record RolloutDefinition(
         return deployment != null && !deployment.allowsUntested();
     }
 
+    /// Whether members report the keys that their jobs do not need, and their stopped jobs. See [Waves].
+    boolean usesResults() {
+        return !ifUnneeded.isEmpty();
+    }
+
     boolean guardsOtherServices() {
         return deployment != null && deployment.guardsOtherServices();
     }
@@ -136,7 +146,18 @@ record RolloutDefinition(
         encoder.list(
                 targets, each -> encoder.origin(each.origin).number(each.stage).number(each.hasGates ? 1 : 0));
         encodeUsers(encoder.number(soak.toMillis()).number(tolerated));
+        if (usesResults()) {
+            encodeJobs(encoder);
+        }
         return encoder.toBytes();
+    }
+
+    /// Release 0.5 ignores this part, and reads a member with a stopped job as an absent one.
+    private void encodeJobs(Encoder encoder) {
+        BitSet stopped = new BitSet();
+        IntStream.range(0, targets.size()).filter(k -> targets.get(k).role == Role.STOPPED).forEach(stopped::set);
+        encoder.bytes(stopped.toByteArray());
+        ifUnneeded.forEach(each -> encoder.number(each.ordinal()));
     }
 
     private void encodeUsers(Encoder encoder) {
@@ -145,7 +166,8 @@ record RolloutDefinition(
                 targets.stream().map(Target::groups).distinct().toList();
         encoder.list(groups, each -> encoder.bytes(each.bits().toByteArray()));
         for (Target each : targets) {
-            encoder.number(each.role.ordinal()).number(groups.indexOf(each.groups));
+            Role role = each.role == Role.STOPPED ? Role.ABSENT : each.role;
+            encoder.number(role.ordinal()).number(groups.indexOf(each.groups));
             encoder.list(each.failedGates, encoder::text).number(each.isRetry ? 1 : 0);
         }
         coverage.forEach(each -> encoder.number(each.ordinal()));
@@ -154,8 +176,8 @@ record RolloutDefinition(
             encoder.number(deployment.allowsUntested() ? 1 : 0)
                     .number(deployment.deadline().toMillis());
             encoder.list(deployment.approvals(), stage -> encoder.number(stage));
-            if (deployment.guardsOtherServices()) {
-                encoder.number(1); // release 0.4 ignores it
+            if (deployment.guardsOtherServices() || usesResults()) {
+ encoder.number(deployment.guardsOtherServices() ? 1 : 0); // release 0.4 ignores it
             }
         }
     }
@@ -194,7 +216,7 @@ record RolloutDefinition(
             List<String> failed = List.copyOf(decoder.list(decoder.number(), decoder::text));
             described.add(new Target(each.origin, each.stage, each.hasGates, role, own, failed, decoder.number() != 0));
         }
-        List<Coverage> known = decoder.list(items.size(), () -> oneOf(List.of(Coverage.values()), "coverage", decoder));
+        List<Coverage> known = decodeCoverage(decoder);
         List<String> named = decoder.list(decoder.number("number of services", MAX_SERVICES), decoder::text);
         Deployment rules = decoder.number() == 0
                 ? null
@@ -204,7 +226,20 @@ record RolloutDefinition(
                         decoder.list(decoder.number("number of approvals", MAX_STAGES), () ->
                                 (int) decoder.number("stage", stages.size() - 1)),
                         decoder.hasMore() && decoder.number() != 0);
-        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, equal, known, named, rules);
+        List<Coverage> unneeded = decoder.hasMore() ? decodeJobs(decoder, described) : List.of();
+        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, equal, known, named, rules, unneeded);
+    }
+
+    /// Corrects the roles of the targets, and returns [#ifUnneeded].
+    private List<Coverage> decodeJobs(Decoder decoder, List<Target> described) throws InvalidStateException {
+        BitSet.valueOf(decoder.bytes()).stream()
+                .filter(k -> k < described.size())
+                .forEach(k -> described.set(k, described.get(k).in(described.get(k).stage, Role.STOPPED)));
+        return decodeCoverage(decoder);
+    }
+
+    private List<Coverage> decodeCoverage(Decoder decoder) throws InvalidStateException {
+        return decoder.list(items.size(), () -> oneOf(List.of(Coverage.values()), "coverage", decoder));
     }
 
     private static <T> T oneOf(List<T> values, String name, Decoder decoder) throws InvalidStateException {

@@ -1,5 +1,6 @@
 package dev.rumor.state.rollout;
 
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param tested the bits of the [UserGroups] that have tested the values
 /// @param received the positions of the failed targets on which a program had received a value
 /// @param failedGates the names of the gates of the first failed members
+/// @param coverage the ordinal of a [Coverage] for each item, since release 0.6; empty if the jobs needed all keys
 @NullMarked
 public record RolloutEnd(
         String reason,
@@ -31,7 +33,8 @@ public record RolloutEnd(
         byte[] roles,
         BitSet tested,
         BitSet received,
-        SortedMap<String, List<String>> failedGates) {
+        SortedMap<String, List<String>> failedGates,
+ byte[] coverage) {
 
     private static final int MAX_FAILURES = 8;
 
@@ -77,7 +80,23 @@ public record RolloutEnd(
         }
         SortedMap<String, List<String>> failedGates = new TreeMap<>(gates);
         failedGates.keySet().retainAll(failures.keySet());
-        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates);
+        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates, new byte[0]);
+    }
+
+    RolloutEnd withCoverage(List<Coverage> ofItems) {
+        byte[] ordinals = new byte[ofItems.size()];
+        for (int k = 0; k < ordinals.length; k++) {
+            ordinals[k] = (byte) ofItems.get(k).ordinal();
+        }
+        return withCoverage(ordinals);
+    }
+
+    private RolloutEnd withCoverage(byte[] ordinals) {
+        return new RolloutEnd(reason, phases, failures, roles, tested, received, failedGates, ordinals);
+    }
+
+    Coverage coverage(int item, Coverage planned) {
+        return constant(Coverage.values(), coverage, item, planned);
     }
 
     public HostPhase phase(int target) {
@@ -101,7 +120,7 @@ public record RolloutEnd(
                 .bytes(received.toByteArray())
                 .number(failedGates.size());
         failedGates.forEach((name, gates) -> encoder.text(name).list(gates, encoder::text));
-        return encoder.toBytes();
+        return (coverage.length == 0 ? encoder : encoder.bytes(coverage)).toBytes();
     }
 
     /// The key alone ends the rollout, so an invalid value only lacks the details.
@@ -116,7 +135,7 @@ public record RolloutEnd(
             }
             if (!decoder.hasMore()) {
                 return new RolloutEnd(
-                        reason, phases, failures, new byte[0], new BitSet(), new BitSet(), new TreeMap<>());
+                        reason, phases, failures, new byte[0], new BitSet(), new BitSet(), new TreeMap<>(), new byte[0]);
             }
             RolloutEnd end = new RolloutEnd(
                     reason,
@@ -125,11 +144,12 @@ public record RolloutEnd(
                     decoder.bytes(),
                     BitSet.valueOf(decoder.bytes()),
                     BitSet.valueOf(decoder.bytes()),
-                    new TreeMap<>());
+ new TreeMap<>(),
+ new byte[0]);
             for (long count = decoder.number(); count > 0; count--) {
                 end.failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
             }
-            return end;
+            return decoder.hasMore() ? end.withCoverage(decoder.bytes()) : end;
         } catch (InvalidStateException e) {
             return of("cannot decode the reason: " + e.getMessage(), List.of());
         }

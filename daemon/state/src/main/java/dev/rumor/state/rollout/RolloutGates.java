@@ -1,7 +1,7 @@
 package dev.rumor.state.rollout;
 
+import java.util.function.Function;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
-import dev.rumor.state.rollout.RolloutHost.Expected;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.state.rollout.RolloutNote.Step;
@@ -41,6 +41,9 @@ final class RolloutGates {
 
     private final List<Gate> counted;
 
+    /// The groups whose keys had no part in the files of any job of this member.
+    private final UserGroups unneeded;
+
     /// @param beganNanos the start of the soak time, or [Long#MIN_VALUE]
     RolloutGates(
             Rollout rollout,
@@ -61,19 +64,55 @@ final class RolloutGates {
             receivedNanos = Math.max(receivedNanos, nanos.orElse(Long.MIN_VALUE));
         }
         this.sinceNanos = Math.max(beganNanos, receivedNanos);
-        this.counted =
-                local.gates(rollout.id, rollout.keys, sinceNanos, expected(rollout, target, note.gates())).stream()
-                        .filter(gate -> gate.isCommand()
-                                || isConcerned() && note.gates().contains(gate.name()))
-                        .toList();
+        List<Gate> all = local.gates(rollout.id, rollout.keys, sinceNanos);
+        this.unneeded = findUnneeded(all.stream().filter(Gate::isCommand).toList());
+        this.counted = all.stream()
+                .filter(gate -> gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
+                .toList();
     }
 
-    private static Expected expected(Rollout rollout, Target target, List<String> gates) {
-        List<String> keys = IntStream.range(0, rollout.keys.size())
-                .filter(k -> target.groups().bits().get(UserGroups.bit(k, true)))
-                .mapToObj(rollout.keys::get)
-                .toList();
-        return new Expected(keys, gates);
+    /// A job without a result can still need each key.
+    private UserGroups findUnneeded(List<Gate> commands) {
+        UserGroups known = new UserGroups(note.unneeded());
+        if (commands.stream().anyMatch(gate -> gate.verdict() != Verdict.PASSING)) {
+            return known;
+        }
+        return UserGroups.union(Stream.of(known, groupsOf(commands, Gate::unneeded)))
+                .without(groupsOf(commands, Gate::keys))
+                .without(new UserGroups(note.tested()));
+    }
+
+    private UserGroups groupsOf(List<Gate> commands, Function<Gate, List<String>> keys) {
+        Set<String> all = new TreeSet<>();
+        commands.forEach(gate -> all.addAll(keys.apply(gate)));
+        return UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()).filter(k -> all.contains(rollout.keys.get(k))));
+    }
+
+    /// Whether the values have changed nothing on this member, so that a soak time would prove nothing.
+    boolean isUnaffected() {
+        return rollout.definition.usesResults()
+                && target.role() == Role.USER
+                && received.isEmpty()
+                && !unneeded.isEmpty()
+                && target.groups().without(unneeded).isEmpty();
+    }
+
+    /// Adds the results of the jobs to a note.
+    RolloutNote withJobs(RolloutNote plain) {
+        return rollout.definition.usesResults() ? plain.withJobs(unneeded.bits(), hasStoppedJob(rollout, local)) : plain;
+    }
+
+    static boolean hasStoppedJob(Rollout rollout, RolloutHost local) {
+        return rollout.definition.usesResults() && local.hasStoppedJob(rollout.keys);
+    }
+
+    /// Whether a stopped job is the only reason why this member takes part.
+    static boolean hasOnlyStoppedJobs(Rollout rollout, Target target, RolloutHost local) {
+        return target.role() == Role.USER
+                && !target.isRetry()
+                && hasStoppedJob(rollout, local)
+                && target.groups().without(UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()))).isEmpty()
+                && current(rollout, local).stream().noneMatch(Gate::isCommand);
     }
 
     /// Call this before any judgement.
@@ -85,7 +124,7 @@ final class RolloutGates {
     static RolloutNote firstNote(Rollout rollout, Target target, RolloutHost local) {
         List<String> holding = new ArrayList<>();
         List<String> failing = new ArrayList<>();
-        for (Gate gate : current(rollout, target, local)) {
+        for (Gate gate : current(rollout, local)) {
             if (gate.isCommand() || gate.verdict() == Verdict.PASSING || gate.verdict() == Verdict.UNCHECKED) {
                 holding.add(gate.name());
             } else if (!rollout.definition.services().isEmpty()
@@ -97,9 +136,9 @@ final class RolloutGates {
     }
 
     /// The commands and the checks of the named services, with their latest results.
-    private static List<Gate> current(Rollout rollout, Target target, RolloutHost local) {
+    private static List<Gate> current(Rollout rollout, RolloutHost local) {
         List<String> services = rollout.definition.services();
-        return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE, expected(rollout, target, List.of())).stream()
+        return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
                 .filter(gate ->
                         gate.isCommand() || services.isEmpty() || rollout.definition.namesService(gate.service()))
                 .toList();
@@ -107,7 +146,7 @@ final class RolloutGates {
 
     /// Whether the values can be the cause of a failing check.
     private boolean isConcerned() {
-        return target.role().isRequired() || !received.isEmpty();
+        return !isUnaffected() && (target.role().isRequired() || !received.isEmpty());
     }
 
     Optional<RolloutNote> failure() {
@@ -158,7 +197,7 @@ final class RolloutGates {
         if (note.failing().isEmpty() && !needsGate) {
             return Optional.empty();
         }
-        List<String> passing = current(rollout, target, local).stream()
+        List<String> passing = current(rollout, local).stream()
                 .filter(gate -> gate.verdict() == Verdict.PASSING)
                 .map(Gate::name)
                 .filter(name -> needsGate || note.failing().contains(name))
@@ -179,7 +218,7 @@ final class RolloutGates {
         }
         long late = nanos - sinceNanos - rollout.definition.soak().toNanos();
         return failureOf(
-                current(rollout, target, local).stream()
+                current(rollout, local).stream()
                         .filter(gate -> note.failing().contains(gate.name()) && gate.verdict() != Verdict.PASSING)
                         .filter(gate -> late >= recoveryNanos(gate))
                         .toList(),
@@ -247,6 +286,9 @@ final class RolloutGates {
                 tested.set(UserGroups.bit(k, isApplied));
             }
         }
+        if (!rollout.definition.usesResults()) { // an older advancer waits for a test by each planned member
+            tested.or(unneeded.within(target.groups()).bits());
+        }
         return tested;
     }
 
@@ -263,13 +305,20 @@ final class RolloutGates {
     /// The note after the soak time, if the gates [are passing][#arePassing].
     RolloutNote result() {
         BitSet tested = tested();
-        if (tested.isEmpty() && mustRetest()) {
+        if (tested.isEmpty() && unneeded.isEmpty() && mustRetest()) {
             return failed(
                     target.failedGates(), "these values have failed before, and no program has tested them again");
         }
-        String remark = counted.isEmpty()
-                ? "no gate has tested the values"
-                : target.role() == Role.USER ? "no program has read the values" : "";
-        return new RolloutNote(Step.HEALTHY, tested.isEmpty() ? remark : "", note.gates(), List.of(), tested, false);
+        return withJobs(new RolloutNote(
+                Step.HEALTHY, tested.isEmpty() ? whyUntested() : "", note.gates(), List.of(), tested, false));
+    }
+
+    private String whyUntested() {
+        if (counted.isEmpty()) {
+            return "no gate has tested the values";
+        } else if (isUnaffected()) {
+            return "no job needs the values";
+        }
+        return target.role() == Role.USER ? "no program has read the values" : "";
     }
 }

@@ -16,6 +16,7 @@ public interface RolloutHost {
     /// @param isCommand a command always counts. [RolloutGates] decides which checks count
     /// @param detail why the gate fails
     /// @param keys the keys of the rollout that a command applies
+    /// @param unneeded the keys of the rollout that a passing job has received, but that had no part in its files
     /// @param service the service of a check; empty for a check of the member itself
     /// @param period the interval or the TTL of a check
     /// @param ageNanos how long ago the run with this result began
@@ -26,24 +27,29 @@ public interface RolloutHost {
             Verdict verdict,
             String detail,
             List<String> keys,
+            List<String> unneeded,
             String service,
             Duration period,
             long ageNanos,
             boolean isInMaintenance) {
         public static Gate command(String name, Verdict verdict, String detail, List<String> keys) {
-            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO, 0, false);
+            return new Gate(name, true, verdict, detail, keys, List.of(), "", Duration.ZERO, 0, false);
         }
 
         public static Gate check(String name, Verdict verdict, String detail, String service, Duration period) {
-            return new Gate(name, false, verdict, detail, List.of(), service, period, 0, false);
+            return new Gate(name, false, verdict, detail, List.of(), List.of(), service, period, 0, false);
         }
 
         public Gate withAge(long nanos) {
-            return new Gate(name, isCommand, verdict, detail, keys, service, period, nanos, isInMaintenance);
+            return new Gate(name, isCommand, verdict, detail, keys, unneeded, service, period, nanos, isInMaintenance);
         }
 
         public Gate withMaintenance(boolean isOn) {
-            return new Gate(name, isCommand, verdict, detail, keys, service, period, ageNanos, isOn);
+            return new Gate(name, isCommand, verdict, detail, keys, unneeded, service, period, ageNanos, isOn);
+        }
+
+        public Gate withUnneeded(List<String> others) {
+            return new Gate(name, isCommand, verdict, detail, keys, others, service, period, ageNanos, isInMaintenance);
         }
     }
 
@@ -53,14 +59,6 @@ public interface RolloutHost {
     /// @param isInMaintenance whether the member, or each of these instances, is in maintenance
     record Checks(boolean hasInstance, int passing, int failing, boolean isInMaintenance) {
         public static final Checks NONE = new Checks(false, 0, 0, false);
-    }
-
-    /// The results that a rollout expects of this member, even if a job no longer reads the keys.
-    ///
-    /// @param keys those that a command applied when the rollout was planned
-    /// @param gates the names of the gates that must hold
-    record Expected(List<String> keys, List<String> gates) {
-        public static final Expected NONE = new Expected(List.of(), List.of());
     }
 
     enum Verdict {
@@ -78,9 +76,9 @@ public interface RolloutHost {
         return List.of();
     }
 
-    /// Also returns the jobs that the keys have affected earlier.
-    default List<Gate> gates(String rollout, List<String> keys, long sinceNanos, Expected expected) {
-        return gates(rollout, keys, sinceNanos);
+    /// Whether the sources of a job of this member contain one of the keys, and the job does not run.
+    default boolean hasStoppedJob(List<String> keys) {
+        return false;
     }
 
     /// This can take time for each instance in the cluster.

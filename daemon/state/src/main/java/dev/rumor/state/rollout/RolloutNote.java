@@ -17,9 +17,17 @@ import org.jspecify.annotations.NullMarked;
 /// @param failing the names of the gates that have failed, or that must recover during the soak time
 /// @param tested the bits of the [UserGroups] for which this member has tested the values; never modified
 /// @param hasReceived after a failed gate: whether a program had received one of the values
+/// @param unneeded the bits of the [UserGroups] whose keys had no part in the files of any job; never modified
 @NullMarked
 record RolloutNote(
-        Step step, String reason, List<String> gates, List<String> failing, BitSet tested, boolean hasReceived) {
+        Step step,
+        String reason,
+        List<String> gates,
+        List<String> failing,
+        BitSet tested,
+        boolean hasReceived,
+        BitSet unneeded,
+        boolean hasStoppedJob) {
 
     private static final int MAX_REASON_CHARACTERS = 300;
 
@@ -31,8 +39,13 @@ record RolloutNote(
         GATE_FAILED,
         /// The member has no evidence against the values, so it does not undo a rollout that has completed.
         WITHDRAWN,
-        /// The member was in maintenance when its stage began, and has never shown the values.
+        /// The member was in maintenance or its job had stopped when its stage began. It has never shown the values.
         EXCUSED
+    }
+
+    RolloutNote(
+            Step step, String reason, List<String> gates, List<String> failing, BitSet tested, boolean hasReceived) {
+        this(step, reason, gates, failing, tested, hasReceived, new BitSet(), false);
     }
 
     static RolloutNote of(Step step, String reason) {
@@ -47,7 +60,15 @@ record RolloutNote(
     }
 
     RolloutNote withGates(List<String> newGates, List<String> newFailing) {
-        return new RolloutNote(step, reason, newGates, newFailing, tested, hasReceived);
+        return new RolloutNote(step, reason, newGates, newFailing, tested, hasReceived, unneeded, hasStoppedJob);
+    }
+
+    RolloutNote withJobs(BitSet newUnneeded, boolean isStopped) {
+        return new RolloutNote(step, reason, gates, failing, tested, hasReceived, newUnneeded, isStopped);
+    }
+
+    boolean hasResultsOf(RolloutNote other) {
+        return tested.equals(other.tested) && unneeded.equals(other.unneeded) && hasStoppedJob == other.hasStoppedJob;
     }
 
     RolloutNote asReport() {
@@ -58,7 +79,7 @@ record RolloutNote(
         return step != Step.SOAKING && step != Step.HEALTHY;
     }
 
-    /// Release 0.3 reads and writes only the first list.
+    /// Release 0.3 reads and writes only the first list, and release 0.5 only the first two.
     static byte[] encode(SortedMap<String, RolloutNote> byRollout) {
         Encoder encoder = Encoder.begin(Format.TAGGED).number(byRollout.size());
         byRollout.forEach((id, note) ->
@@ -68,6 +89,9 @@ record RolloutNote(
                 .forEach(note -> encoder.list(note.failing, encoder::text)
                         .bytes(note.tested.toByteArray())
                         .number(note.hasReceived ? 1 : 0));
+        if (byRollout.values().stream().anyMatch(note -> note.hasStoppedJob || !note.unneeded.isEmpty())) {
+            byRollout.values().forEach(note -> encoder.bytes(note.unneeded.toByteArray()).number(note.hasStoppedJob ? 1 : 0));
+        }
         return encoder.toBytes();
     }
 
@@ -91,6 +115,11 @@ record RolloutNote(
                         decoder.number() != 0));
             } else if (note.step == Step.SOAKING) { // release 0.3 has not saved enough to repeat a soak
                 each.setValue(of(Step.WITHDRAWN, "the member was upgraded during the soak time"));
+            }
+        }
+        for (Map.Entry<String, RolloutNote> each : notes.entrySet()) {
+            if (decoder.hasMore()) {
+                each.setValue(each.getValue().withJobs(BitSet.valueOf(decoder.bytes()), decoder.number() != 0));
             }
         }
         return notes;

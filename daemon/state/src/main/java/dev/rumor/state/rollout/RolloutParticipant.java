@@ -1,5 +1,7 @@
 package dev.rumor.state.rollout;
 
+import java.util.BitSet;
+import java.time.Duration;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaContext;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class RolloutParticipant {
 
     private static final String LOST_CONTACT = "the member lost contact with the cluster during the soak time";
+
+    /// A job needs a moment to connect again after its own restart, or that of the daemon.
+    private static final long JOB_RETURN_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ReplicaContext context;
     private final RolloutHost local;
@@ -127,15 +132,23 @@ final class RolloutParticipant {
             put(rollout.id, recovery.get());
             soaks.computeIfAbsent(rollout.id, any -> newSoak(rollout)).restart(context.nanos());
         } else if (note.step() == Step.SOAKING && soak != null) {
-            soak(rollout, soak, gates);
-        } else if (gates.arePassing() && !gates.result().tested().equals(note.tested())) {
+            soak(rollout, note, soak, gates);
+        } else if (gates.arePassing() && !gates.result().hasResultsOf(note)) {
             conclude(rollout, gates.result()); // a program can read after the soak time
+        } else if (!note.hasStoppedJob() && RolloutGates.hasStoppedJob(rollout, local)) {
+            put(rollout.id, note.withJobs(note.unneeded(), true));
         } else {
             gates.missedRecovery(context.nanos()).ifPresent(failure -> conclude(rollout, failure));
         }
     }
 
-    private void soak(Rollout rollout, RolloutSoak soak, RolloutGates gates) {
+    private void soak(Rollout rollout, RolloutNote note, RolloutSoak soak, RolloutGates gates) {
+        if (gates.isUnaffected() && gates.arePassing()) {
+            conclude(rollout, gates.result());
+            return;
+        } else if (rollout.isInWaves()) { // the next wave does not wait for the soak time of the other keys
+            put(rollout.id, gates.withJobs(note));
+        }
         long now = context.nanos();
         soak.proceed(now, gates.arePassing());
         if (soak.hasLostContact(now)) { // a member announces its stop just before its links close
@@ -208,6 +221,10 @@ final class RolloutParticipant {
     private void show(Rollout rollout, Target target) {
         if (isExcused(rollout, target)) {
             put(rollout.id, RolloutNote.of(Step.EXCUSED, ""));
+        } else if (RolloutGates.hasOnlyStoppedJobs(rollout, target, local)) {
+            if (context.nanos() - Math.max(readyNanos, rollout.stageNanos()) >= JOB_RETURN_NANOS) {
+                put(rollout.id, RolloutNote.of(Step.EXCUSED, "").withJobs(new BitSet(), true));
+            }
         } else {
             otherServices(rollout).begin(target);
             put(rollout.id, RolloutGates.firstNote(rollout, target, local));
@@ -290,12 +307,12 @@ final class RolloutParticipant {
         boolean isNew = false;
         for (Rollout each : running) {
             RolloutNote note = note(each);
-            if (note != null && note.step() != Step.SOAKING) {
+            if (note != null && (note.step() != Step.SOAKING || !note.unneeded().isEmpty())) {
                 RolloutNote published = each.report(own);
                 reports.put(each.id, note.asReport());
                 isNew |= published == null
                         || published.step() != note.step()
-                        || !published.tested().equals(note.tested())
+                        || !published.hasResultsOf(note)
                         || !published.failing().equals(note.failing());
             }
         }

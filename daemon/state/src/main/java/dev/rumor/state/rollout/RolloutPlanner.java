@@ -90,7 +90,8 @@ final class RolloutPlanner {
                         .mapToObj(k -> changesNothing ? Coverage.UNCHANGED : users.coverage(k))
                         .toList(),
                 request.services(),
-                deployment == null ? null : complete(deployment));
+                deployment == null ? null : complete(deployment),
+                IntStream.range(0, Waves.areSupported(status) ? items.size() : 0).mapToObj(users::coverageIfUnneeded).toList());
         if (definition.needsTests()) {
             checkTests(definition);
         }
@@ -164,7 +165,7 @@ final class RolloutPlanner {
         for (int k = 0; k < items.size(); k++) {
             Coverage coverage = definition.coverage().get(k);
             if (coverage == Coverage.UNTESTED && !groups.canTest(k)) {
-                throw new UntestableKeyException(items.get(k).key(), users.namesOfUsers(k));
+                throw new UntestableKeyException(items.get(k).key(), users.namesOfUsers(k), users.hasOnlyStoppedJobs(k));
             }
             require(
                     coverage != Coverage.UNKNOWN
@@ -195,7 +196,7 @@ final class RolloutPlanner {
         return new Deployment(
                 given.allowsUntested(),
                 deadline.isZero()
-                        ? request.soak().multipliedBy(stages.stages().size()).plus(SPARE_TIME)
+                        ? request.soak().multipliedBy(maxSoaks()).plus(SPARE_TIME)
                         : deadline,
                 given.approvals().stream()
                         .map(stages::indexOf)
@@ -203,6 +204,15 @@ final class RolloutPlanner {
                         .sorted()
                         .toList(),
                 given.guardsOtherServices());
+    }
+
+    /// A wave that finds the first user of a key takes a soak time of its own.
+    private int maxSoaks() {
+        int count = stages.stages().size();
+        UserGroups groups = UserGroups.union(stages.targets().stream().map(Target::groups));
+        int sought = groups.within(Waves.soughtGroups(request.changes().stream().map(Draft::key).toList())).bits().cardinality();
+        int waves = Math.min(stages.targets().size() - 1, (count - 1) * Waves.MAX_PER_STAGE);
+        return count + (Waves.areSupported(status) ? Math.clamp(waves, 0, sought) : 0);
     }
 
     static void require(boolean condition, String problem) {

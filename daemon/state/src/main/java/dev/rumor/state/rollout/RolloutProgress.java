@@ -71,7 +71,9 @@ public record RolloutProgress(
         /// It was in maintenance at the start.
         MAINTENANCE,
         /// It has left the cluster since the start.
-        LEFT;
+        LEFT,
+        /// Its job for the keys does not run. Only entries have this role; a status shows such a member as absent.
+        STOPPED;
 
         /// Whether its silence pauses the rollout, and its return to the stable values fails it.
         public boolean isRequired() {

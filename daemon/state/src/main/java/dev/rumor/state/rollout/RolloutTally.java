@@ -55,6 +55,7 @@ final class RolloutTally {
     private final SortedMap<String, List<String>> failedGates = new TreeMap<>();
     private final BitSet tested;
     private final BitSet received = new BitSet();
+    private final JobResults jobs;
 
     /// @param own the note of this member, which can be newer than its report
     /// @param hasDeparted see [Members#hasDeparted]
@@ -65,6 +66,7 @@ final class RolloutTally {
         this.end = rollout.end().orElse(null);
         this.soakLeftNanos = definition.soak().toNanos() - (nanos - rollout.stageNanos());
         this.tested = end == null ? rollout.testedInEarlierStages() : end.tested();
+        this.jobs = new JobResults(rollout, hosts);
         boolean hasFailed = own != null && (own.step() == Step.GATE_FAILED || own.hasLeft() && rollout.isRunning());
         for (Target target : rollout.targets()) {
             Origin origin = target.origin();
@@ -75,7 +77,7 @@ final class RolloutTally {
             } else if (hasDeparted.test(origin)) {
                 role = Role.LEFT;
             } else if (report != null && report.step() == Step.EXCUSED) {
-                role = Role.MAINTENANCE;
+                role = report.hasStoppedJob() ? Role.STOPPED : Role.MAINTENANCE;
             }
             count(target, role, report);
         }
@@ -97,16 +99,17 @@ final class RolloutTally {
                 tested.or(report.tested());
             }
         }
+        jobs.add(phase == HostPhase.HEALTHY || phase == HostPhase.SOAKING ? report : null);
         hosts.add(new HostProgress(target.origin(), target.stage(), target.hasGates(), phase, reason, role));
     }
 
     /// An absent member cannot report a later failure, so its earlier report does not count.
     private HostPhase phase(Target target, Role role, @Nullable RolloutNote report) {
-        if (target.stage() > rollout.stage() || !role.takesPart()) {
+        if (!rollout.hasBegun(hosts.size()) || !role.takesPart()) {
             return HostPhase.WAITING;
         } else if (!present.contains(target.origin())) {
             return HostPhase.SILENT;
-        } else if (report != null && rollout.isReporter(target.origin())) {
+        } else if (report != null && report.step() != Step.SOAKING && rollout.isReporter(target.origin())) {
             return report.hasLeft()
                     ? HostPhase.SILENT
                     : report.failing().isEmpty() ? HostPhase.HEALTHY : HostPhase.SOAKING;
@@ -120,6 +123,7 @@ final class RolloutTally {
             case ABSENT -> "not awaited, because it was absent at the start";
             case MAINTENANCE -> "not awaited, because it was in maintenance";
             case LEFT -> "not awaited, because it has left the cluster";
+            case STOPPED -> "not awaited, because one of its jobs has stopped";
         };
     }
 
@@ -158,6 +162,9 @@ final class RolloutTally {
 
     /// The position of a member of a later stage that has to replace a canary which no longer takes part.
     OptionalInt substitute() {
+        if (rollout.isInWaves()) {
+            return OptionalInt.empty();
+        }
         UserGroups lacking = groups(each -> each.stage() <= rollout.stage()).without(groups(RolloutTally::isSelected));
         boolean hasNoCanary = hosts.stream().noneMatch(RolloutTally::isSelected);
         int[] waiting = IntStream.range(0, hosts.size())
@@ -173,10 +180,16 @@ final class RolloutTally {
 
     boolean isStageHealthy() {
         return failure().isEmpty()
-                && hosts(HostPhase.SOAKING).isEmpty()
+ && !rollout.isInWaves()
+ && hosts(HostPhase.SOAKING).isEmpty()
                 && !isTooSilent()
                 && substitute().isEmpty()
                 && awaitedKeys().isEmpty();
+    }
+
+    /// Whether the current stage can select more of its members.
+    boolean isWaveComplete() {
+        return rollout.isInWaves() && failure().isEmpty() && !isTooSilent() && jobs.searching(tested).isEmpty();
     }
 
     /// No tolerance covers the only canary of a group, while more members of that group wait.
@@ -198,14 +211,20 @@ final class RolloutTally {
         return keysToTest(k -> coverage(k) == Coverage.UNTESTED);
     }
 
+    String whyUntested() {
+        List<String> keys = untestedKeys();
+        boolean isUnneeded = keys.stream().map(rollout.keys::indexOf).anyMatch(jobs.unneededSomewhere()::canTest);
+        return "no remaining member can test " + abridge(keys)
+                + (isUnneeded ? ": no running job needs the value; 'rumor usage KEY' shows the other users" : "");
+    }
+
     /// The keys that a deployment has to test before it leaves this stage.
     private List<String> awaitedKeys() {
         return keysToTest(untestedGroups()::canTest);
     }
 
     private UserGroups untestedGroups() {
-        return groups(each -> isSelected(each) && each.phase() != HostPhase.SILENT)
-                .without(new UserGroups(tested));
+        return jobs.expected(each -> isSelected(each) && each.phase() != HostPhase.SILENT).without(new UserGroups(tested));
     }
 
     private List<String> keysToTest(IntPredicate condition) {
@@ -217,7 +236,10 @@ final class RolloutTally {
 
     private Coverage coverage(int key) {
         Coverage planned = definition.coverage().get(key);
-        return planned != Coverage.UNCHANGED && new UserGroups(tested).canTest(key) ? Coverage.TESTED : planned;
+        if (planned != Coverage.UNCHANGED && new UserGroups(tested).canTest(key)) {
+            return Coverage.TESTED;
+        }
+        return end != null ? end.coverage(key, planned) : planned == Coverage.UNTESTED ? jobs.coverage(key) : planned;
     }
 
     boolean awaitsApproval() {
@@ -226,15 +248,41 @@ final class RolloutTally {
 
     // --- writes
 
-    /// The entry keeps the tested groups, because a member that leaves takes its report with it.
-    Draft nextStage() {
-        return Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), tested.toByteArray());
+    /// Selects the next wave of a stage, or all its members. The entry keeps the tested groups, because a member
+    /// that leaves takes its report with it.
+    Draft selection(int stage) {
+        BitSet waiting = new BitSet();
+        IntStream.range(0, hosts.size())
+                .filter(k -> hosts.get(k).stage() == stage && hosts.get(k).role().takesPart() && !rollout.hasBegun(k))
+                .forEach(waiting::set);
+        BitSet wave = Waves.next(rollout, stage, waiting, jobs.sought(tested));
+        return wave.isEmpty() || wave.equals(waiting)
+                ? Draft.put(RolloutKeys.stage(rollout.id, stage), tested.toByteArray())
+                : rollout.wave(stage, wave, tested);
     }
 
     Draft end(RolloutEnd.Cause cause, String reason) {
+        RolloutEnd entry = RolloutEnd.of(reason, withStoppedJobs(), tested, received, failedGates);
         return Draft.put(
                 RolloutKeys.end(rollout.id, cause),
-                RolloutEnd.of(reason, hosts, tested, received, failedGates).encode());
+                (jobs.unneededSomewhere().isEmpty() ? entry : entry.withCoverage(coverage())).encode());
+    }
+
+    private List<Coverage> coverage() {
+        return IntStream.range(0, rollout.keys.size()).mapToObj(this::coverage).toList();
+    }
+
+    /// A member with a running and a stopped job tests the values like any other, but does not count as healthy.
+    private List<HostProgress> withStoppedJobs() {
+        return IntStream.range(0, hosts.size())
+                .mapToObj(k -> jobs.hasStopped(k) && hosts.get(k).phase() == HostPhase.HEALTHY
+                        ? asStopped(hosts.get(k), HostPhase.HEALTHY, Role.STOPPED)
+                        : hosts.get(k))
+                .toList();
+    }
+
+    private static HostProgress asStopped(HostProgress host, HostPhase phase, Role role) {
+        return new HostProgress(host.origin(), host.stage(), host.hasGates(), phase, remark(Role.STOPPED), role);
     }
 
     /// The changes of the record that makes the values stable.
@@ -284,6 +332,13 @@ final class RolloutTally {
             return "the advancing member " + rollout.advancer();
         } else if (isTooSilent()) {
             return "a report from " + names(required(HostPhase.SILENT));
+        } else if (rollout.isInWaves() && !jobs.searching(tested).isEmpty()) {
+            List<String> keys = IntStream.range(0, rollout.keys.size())
+                    .filter(jobs.sought(tested)::canTest)
+                    .mapToObj(rollout.keys::get)
+                    .toList();
+            return "a test of " + abridge(keys) + " on " + names(jobs.searching(tested))
+                    + ", because no earlier host has needed the value";
         } else if (!soaking.isEmpty()) {
             return "the soak time and the gates of " + names(soaking);
         } else if (!awaitedKeys().isEmpty()) {
@@ -329,17 +384,17 @@ final class RolloutTally {
                 rollout.requestedValues(),
                 definition.stages(),
                 rollout.stage(),
-                hosts.stream()
+                withStoppedJobs().stream()
+                        .map(each -> each.role() == Role.STOPPED
+                                ? asStopped(each, HostPhase.WAITING, Role.ABSENT)
+                                : each)
                         .sorted(Comparator.comparingInt(HostProgress::stage))
                         .toList(),
                 definition.soak(),
                 rollout.tolerated(),
                 rollout.advancer(),
                 endEntry == null ? 0 : endEntry.wallMillis(),
-                definition.withSkipped(
-                        IntStream.range(0, rollout.keys.size())
-                                .mapToObj(this::coverage)
-                                .toList(),
+                definition.withSkipped(coverage(),
                         same -> Coverage.UNCHANGED),
                 definition.services(),
                 definition.deployment(),

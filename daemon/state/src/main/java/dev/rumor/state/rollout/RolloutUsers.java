@@ -1,5 +1,6 @@
 package dev.rumor.state.rollout;
 
+import java.util.function.Function;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
@@ -32,11 +33,11 @@ final class RolloutUsers {
             Member member, boolean isPresent, List<Use> uses, Use strongest, Checks checks, boolean hasCommand) {
 
         boolean isAvailable() {
-            return isPresent && !checks.isInMaintenance();
+            return isPresent && !checks.isInMaintenance() && strongest != Use.STOPPED;
         }
 
         boolean hasGateFor(Use use) {
-            return use == Use.COMMAND || use.isUser() && checks.passing() + checks.failing() > 0;
+            return use == Use.COMMAND || use.isUser() && use != Use.STOPPED && checks.passing() + checks.failing() > 0;
         }
 
         boolean hasWorkingGate() {
@@ -194,7 +195,7 @@ final class RolloutUsers {
 
     private Role role(Candidate candidate) {
         if (!candidate.isAvailable() && !countsAllMembers()) {
-            return candidate.isPresent ? Role.MAINTENANCE : Role.ABSENT;
+            return !candidate.isPresent ? Role.ABSENT : candidate.checks.isInMaintenance() ? Role.MAINTENANCE : Role.STOPPED;
         } else if (isUser(candidate)) {
             return Role.USER;
         }
@@ -233,8 +234,26 @@ final class RolloutUsers {
     }
 
     Coverage coverage(int key) {
+        return coverage(key, each -> each.uses.get(key));
+    }
+
+    /// The coverage if no running job needs the key. A job that gets no staged values gives no result.
+    Coverage coverageIfUnneeded(int key) {
+        return coverage(key, each -> switch (each.uses.get(key)) {
+            case COMMAND -> each.isAvailable() ? Use.NONE : Use.UNKNOWN;
+            case STOPPED -> Use.UNKNOWN;
+            default -> each.uses.get(key);
+        });
+    }
+
+    /// Whether the only users of the key are stopped jobs.
+    boolean hasOnlyStoppedJobs(int key) {
+        return !isUseAssumed(key) && candidates.stream().allMatch(each -> each.uses.get(key).compareTo(Use.STOPPED) <= 0);
+    }
+
+    private Coverage coverage(int key, Function<Candidate, Use> use) {
         Use strongest = candidates.stream()
-                .map(each -> each.uses.get(key))
+                .map(use)
                 .max(Comparator.naturalOrder())
                 .orElse(Use.UNKNOWN);
         if (strongest.isUser() || isUseAssumed(key)) {

@@ -141,7 +141,9 @@ final class RolloutWriter {
             write(tally.end(RolloutEnd.Cause.FAILED, tally.failure()));
         } else if (rollout.hasAllBases() && context.status().isCaughtUp()) {
             tally.substitute().ifPresent(position -> write(rollout.substitution(position)));
-            if (tally.isStageHealthy() && !rollout.lacksApproval()) {
+            if (tally.isWaveComplete()) {
+                write(tally.selection(rollout.stage()));
+            } else if (tally.isStageHealthy() && !rollout.lacksApproval()) {
                 endStage(rollout, tally);
             }
         }
@@ -149,11 +151,11 @@ final class RolloutWriter {
 
     private void endStage(Rollout rollout, RolloutTally tally) {
         if (rollout.stage() + 1 < rollout.definition.stages().size()) {
-            write(tally.nextStage());
+            write(tally.selection(rollout.stage() + 1));
         } else if (!tally.untestedKeys().isEmpty()) {
             write(tally.end(
                     RolloutEnd.Cause.FAILED,
-                    "no remaining member can test " + RolloutTally.abridge(tally.untestedKeys())));
+                    tally.whyUntested()));
         } else {
             String problem = write(tally.finalWrite(""), rollout.entry.attributes());
             if (!problem.isEmpty()) {

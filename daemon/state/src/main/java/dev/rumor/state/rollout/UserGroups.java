@@ -1,5 +1,6 @@
 package dev.rumor.state.rollout;
 
+import java.util.stream.IntStream;
 import java.util.BitSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +20,13 @@ record UserGroups(BitSet bits) {
         return 2 * key + (isCommand ? 0 : 1);
     }
 
+    /// The groups of the members that apply these keys with a command.
+    static UserGroups ofCommands(IntStream keys) {
+        BitSet bits = new BitSet();
+        keys.forEach(key -> bits.set(bit(key, true)));
+        return new UserGroups(bits);
+    }
+
     static UserGroups union(Stream<UserGroups> all) {
         BitSet union = new BitSet();
         all.forEach(each -> union.or(each.bits));
@@ -29,6 +37,12 @@ record UserGroups(BitSet bits) {
         BitSet rest = (BitSet) bits.clone();
         rest.andNot(other.bits);
         return new UserGroups(rest);
+    }
+
+    UserGroups within(UserGroups other) {
+        BitSet both = (BitSet) bits.clone();
+        both.and(other.bits);
+        return new UserGroups(both);
     }
 
     boolean intersects(UserGroups other) {

@@ -10,16 +10,18 @@ public enum Use {
     EXPORT,
     /// The table of the member is incomplete, and lacks the key.
     UNKNOWN,
+    /// The sources of a job contain the key, but the job does not run.
+    STOPPED,
     /// A program has read the key in the last 30 days.
     READ,
     /// A program reads the key repeatedly, and has done so in the last minutes.
     POLL,
     /// A watcher or a blocked query covers the key.
     WATCH,
-    /// A watcher runs a command for each change of the key.
+    /// A watcher runs a command for each change of the key, or the sources of a running job contain it.
     COMMAND;
 
     public boolean isUser() {
-        return compareTo(READ) >= 0;
+        return compareTo(STOPPED) >= 0;
     }
 }

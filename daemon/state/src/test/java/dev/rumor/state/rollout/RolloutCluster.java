@@ -65,6 +65,7 @@ final class RolloutCluster {
         boolean isReading;
         String reader = "program";
         boolean isInMaintenance;
+        boolean hasStoppedJob;
         private int side;
 
         private Host(String name) {
@@ -201,6 +202,11 @@ final class RolloutCluster {
         @Override
         public boolean hasOtherReader(String key, List<String> names) {
             return isReading && !names.contains(reader);
+        }
+
+        @Override
+        public boolean hasStoppedJob(List<String> keys) {
+            return hasStoppedJob;
         }
 
         @Override

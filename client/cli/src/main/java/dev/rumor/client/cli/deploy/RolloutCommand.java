@@ -97,6 +97,6 @@ public abstract class RolloutCommand implements Callable<Integer> {
     void follow(RolloutDetails first, boolean isOwn) {
         RolloutReport end =
                 new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json, hide.values())).follow(first, isOwn);
-        new RolloutOutcome(node, stdio, json, hide.values()).report(end);
+        new RolloutOutcome(node, stdio, json, hide.values()).report(first.report(), end);
     }
 }

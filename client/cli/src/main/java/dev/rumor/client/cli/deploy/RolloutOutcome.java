@@ -25,7 +25,7 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
     private static final Duration USAGE_TIME = Duration.ofSeconds(7);
 
     /// @throws RumorException unless the rollout has succeeded
-    void report(RolloutReport end) {
+    void report(RolloutReport first, RolloutReport end) {
         if (end.hasSucceeded()) {
             warn(
                     "no gate has passed after a program read the new value of ",
@@ -35,6 +35,9 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
                 warn(
                         "no program is known to have read ",
                         RolloutText.keysWithoutUsers(end, RolloutReport.Coverage.UNKNOWN));
+            } else { // the plan has listed the keys that are in the sources of no job
+                warn("no job needs ", found(first, end, RolloutReport.Coverage.UNUSED));
+                warn("no job is known to need ", found(first, end, RolloutReport.Coverage.UNKNOWN));
             }
             return;
         }
@@ -56,6 +59,12 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
             end.keys(RolloutReport.Coverage.UNTESTED).stream().findFirst().ifPresent(this::nameReaders);
         }
         throw RumorException.failed(RolloutText.result(end));
+    }
+
+    private static List<String> found(RolloutReport first, RolloutReport end, RolloutReport.Coverage coverage) {
+        return RolloutText.keysWithoutUsers(end, coverage).stream()
+                .filter(key -> first.coverage().get(key) != coverage)
+                .toList();
     }
 
     private void nameReaders(String key) {
