@@ -136,11 +136,13 @@ class JobProtocolTest {
     }
 
     private Rumor join(String name) throws IOException {
-        Rumor joined = nodes.start(name, node);
+        return awaitVersion(nodes.start(name, node), "0.6");
+    }
+
+    private Rumor awaitVersion(Rumor joined, String version) {
         until(() -> nodes.all().stream()
-                .allMatch(
-                        each -> TestNodes.seesCompleteCluster(each, nodes.all().size())
-                                && each.versions().cluster().compareTo("0.4") >= 0));
+                .allMatch(each -> TestNodes.seesCompleteCluster(each, nodes.all().size())
+                        && each.versions().cluster().compareTo(version) >= 0));
         return joined;
     }
 
@@ -217,7 +219,7 @@ class JobProtocolTest {
     }
 
     @Test
-    void aScopeReplacesTheReadsOfAllRunsOfItsJob() throws IOException {
+    void aRunningJobUsesItsSourcesInsteadOfTheReadsOfAllItsRuns() throws IOException {
         new Job(node, "port", false, "base/", "old/").close();
         Job job = run(node, "port", "a/", "base/port");
         restart();
@@ -225,16 +227,24 @@ class JobProtocolTest {
         assertThatThrownBy(() -> deploy("base/port")).hasMessageContaining("ada/job:port");
         assertUnused(MANIFEST);
         job.read();
-        assertUnused("base/port", "base/unread", "old/port", MANIFEST);
-        assertThat(users("a/port")).containsExactly("ada/job:port command");
+        assertUnused("old/port");
+        assertThat(List.of("a/port", "base/port", "base/unread", MANIFEST))
+                .allSatisfy(key -> assertThat(users(key)).containsExactly("ada/job:port command"));
     }
 
     @Test
-    void aManifestCountsOnlyWhileTheScopeListsIt() {
+    void aJobThatRefusesANewManifestFailsItsDeployment() {
+        Job job = run(node, "port", "a/");
+        String id = deploy(MANIFEST);
+        job.read();
+        job.watch.reportFailure(job.cursor, "unknown signer");
+        assertThat(end(id).status().reason()).contains("the job 'port' failed: unknown signer");
+    }
+
+    @Test
+    void aManifestIsTestedWhereItReleasesKeys() {
         Job job = new Job(node, "web", true, "base/a/", MANIFEST);
         job.read();
-        assertThat(users("base/a/any")).containsExactly("ada/job:web command");
-        assertUnused(MANIFEST);
         job.watch.reportScope(new KeyScope(List.of(), Set.of(), List.of(), List.of(), Set.of(), Set.of(MANIFEST)));
         job.flush();
         assertThat(users(MANIFEST)).containsExactly("ada/job:web command");
@@ -256,24 +266,47 @@ class JobProtocolTest {
         RolloutReport end = end(id);
         assertThat(end.status().hosts())
                 .map(each -> each.name() + " " + each.state())
-                .containsExactly("n3 FAILED", "n1 WAITING");
+                .containsExactly("n3 FAILED", "n2 WAITING", "n1 WAITING");
         assertThat(end.status().reason()).contains("the job 'port' failed: " + "x".repeat(250));
     }
 
     @Test
-    void aFailingJobIsNoGateOfOtherKeysEvenAfterItsRestart() {
+    void aHostTestsTheKeysThatAnyOfItsJobsHasNeeded() {
         Job port = run(node, "port", "a/");
         Job other = run(node, "other", "a/");
-        String id = deploy("base/port", "base/unread", MANIFEST);
-        other.read();
-        other.watch.reportFailure(other.cursor, "broken");
-        other.flush();
-        other.close();
-        run(node, "other", "a/");
+        String id = deploy("base/port", "base/size", "base/unread", MANIFEST);
         port.read();
         port.succeed();
+        other.read();
+        other.scope("size");
+        other.succeed();
         assertThat(end(id).hasSucceeded()).isTrue();
-        assertThat(end(id).keys(Coverage.TESTED)).containsExactly("base/port");
+        assertThat(end(id).keys(Coverage.TESTED)).containsExactly("base/port", "base/size");
+        assertThat(end(id).keys(Coverage.UNUSED)).containsExactly(MANIFEST, "base/unread");
+    }
+
+    @Test
+    void aKeyThatNoJobHasReadBeforeReachesTheHostThatNowNeedsIt() throws IOException {
+        Job first = run(join("n2"), "port", "a/");
+        Job second = run(node, "port", "a/");
+        String id = deploy("base/size");
+        first.read();
+        first.succeed();
+        second.read();
+        second.scope("size");
+        second.succeed();
+        assertThat(end(id).keys(Coverage.TESTED)).containsExactly("base/size");
+        assertThat(end(id).status().hosts().getFirst().reason()).isEqualTo("no job needs the values");
+    }
+
+    @Test
+    void aJobDoesNotHideAnotherReaderOfItsHost() {
+        run(node, "port", "a/");
+        try (RumorClient reader =
+                RumorClient.connect(Address.parse(TestNodes.address(node)), OPTIONS, ClientIdentity.named("shop"))) {
+            reader.get("base/rate");
+        }
+        assertThatThrownBy(() -> deploy("base/rate")).hasMessageContainingAll("no member can test", "'shop' on n1");
     }
 
     @ParameterizedTest
@@ -297,8 +330,10 @@ class JobProtocolTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aKeyStaysCoveredWhenTheScopeChangesBeforeItsStage(boolean restarts) throws IOException {
-        Job first = run(join("n2"), "port", "a/");
+    void inAnOlderClusterTheScopeChoosesTheHostsAndAPlannedKeyStaysCovered(boolean restarts) throws IOException {
+        Rumor older = nodes.start("n2", Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.5"));
+        Job first = run(awaitVersion(older, "0.5"), "port", "a/");
+        assertThat(client.planDeployment(plan("base/unread")).rollout().orElseThrow().roles()).isEmpty();
         Job second = run(node, "port", "b/");
         String id = deploy("a/port", "b/port");
         second.scope("other");

@@ -20,6 +20,10 @@ public interface SimulatedGates {
         return Checks.NONE;
     }
 
+    default boolean hasStoppedJob(SimulatedHost host) {
+        return false;
+    }
+
     default OptionalLong receivedNanos(SimulatedHost host, String key) {
         return OptionalLong.empty();
     }

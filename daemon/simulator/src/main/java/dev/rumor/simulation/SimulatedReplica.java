@@ -300,6 +300,11 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
         return simulation.gates().receivedNanos(host, key);
     }
 
+    @Override
+    public boolean hasStoppedJob(List<String> keys) {
+        return simulation.gates().hasStoppedJob(host);
+    }
+
     /// The only tag of a simulated member is its name.
     @Override
     public boolean hasTag(Member member, String tag) {

@@ -1,5 +1,7 @@
 package dev.rumor.simulation.invariant;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.log.Origin;
@@ -24,6 +26,8 @@ final class RolloutAudience {
     private final List<Draft> changes;
     private final Set<String> usedKeys = new HashSet<>();
 
+    private final Map<Origin, List<String>> commands = new HashMap<>();
+
     /// The members that may show the values.
     private final Set<Origin> allowed = new HashSet<>();
 
@@ -38,6 +42,9 @@ final class RolloutAudience {
                 .filter(change ->
                         members.stream().anyMatch(each -> use(each, change).isUser()))
                 .forEach(change -> usedKeys.add(change.key()));
+        members.forEach(member -> commands.put(
+                member.member().origin(),
+                changes.stream().filter(change -> use(member, change) == Use.COMMAND).map(Draft::key).toList()));
         members.forEach(each -> add(each, gates.checks(each.member().name(), request.services())));
     }
 
@@ -51,7 +58,7 @@ final class RolloutAudience {
         Use use =
                 Collections.max(changes.stream().map(each -> use(member, each)).toList());
         boolean isUser = request.services().isEmpty() ? use.isUser() : checks.hasInstance() || use == Use.COMMAND;
-        boolean isAvailable = member.reachability() != Reachability.ABSENT && !checks.isInMaintenance();
+        boolean isAvailable = member.reachability() != Reachability.ABSENT && !checks.isInMaintenance() && use != Use.STOPPED;
         boolean countsAll = usedKeys.isEmpty() && request.deployment() == null;
         if (countsAll || isAvailable && (isUser || usedKeys.isEmpty() && use == Use.UNKNOWN)) {
             counted.add(origin);
@@ -67,6 +74,11 @@ final class RolloutAudience {
 
     Set<String> usedKeys() {
         return usedKeys;
+    }
+
+    /// The keys that a member applies with a command, or that the sources of its jobs contain.
+    List<String> commandKeys(Origin member) {
+        return commands.getOrDefault(member, List.of());
     }
 
     /// The commands and the readers of each key are a group.

@@ -1,5 +1,6 @@
 package dev.rumor.simulation.invariant;
 
+import java.util.Collections;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
@@ -35,6 +36,9 @@ public final class RolloutChecker implements SimulationObserver {
 
     private static final String ENTRIES = SystemKeys.of("rollout/");
 
+    /// While a key has no test, this many members of a stage get it one by one.
+    private static final int SINGLE_MEMBERS = 8;
+
     /// What the program of a host has really done since the host began to show the values of a rollout.
     @FunctionalInterface
     public interface Evidence {
@@ -42,6 +46,11 @@ public final class RolloutChecker implements SimulationObserver {
 
         /// The keys that the program has received before its gate passed.
         default List<String> testedKeys(SimulatedHost host, String id) {
+            return List.of();
+        }
+
+        /// The keys that had no part in the files which the job of the host has made of the values.
+        default List<String> unneededKeys(SimulatedHost host, String id) {
             return List.of();
         }
     }
@@ -57,6 +66,7 @@ public final class RolloutChecker implements SimulationObserver {
         private final Set<Origin> substitutes = new HashSet<>();
         private final Set<String> tested = new HashSet<>();
         private final Map<Origin, Integer> stages = new HashMap<>();
+        private final Map<Origin, List<String>> unneeded = new HashMap<>();
         private final Map<SimulatedHost, Exposure> showing = new HashMap<>();
         private final Set<Origin> healthy = new HashSet<>();
 
@@ -173,6 +183,7 @@ public final class RolloutChecker implements SimulationObserver {
                 rollout.entered.add(host.disk());
                 checkStage(host, rollout);
                 checkTurn(host.origin(), rollout);
+                checkSearch(host.origin(), rollout);
             }
         }
     }
@@ -197,6 +208,36 @@ public final class RolloutChecker implements SimulationObserver {
         }
     }
 
+    /// If the earlier stages have not needed a key, few members may have it before one of them has tested it.
+    private void checkSearch(Origin member, Model rollout) {
+        if (rollout.unneeded.isEmpty()) { // the beginning of each stage notes the results of the earlier ones
+            return;
+        }
+        rollout.showing.forEach((host, exposure) -> noteHealth(host, rollout, exposure));
+        int stage = rollout.stages.get(member);
+        for (String key : rollout.audience.commandKeys(member)) {
+            List<Integer> passed = rollout.unneeded.keySet().stream()
+                    .filter(each -> rollout.unneeded.get(each).contains(key))
+                    .map(rollout.stages::get)
+                    .toList();
+            if (!rollout.tested.contains(key) && passed.stream().anyMatch(each -> each < stage)) {
+                List<Origin> atRisk = rollout.showing.values().stream()
+                        .map(Exposure::member)
+                        .filter(each -> rollout.stages.get(each) == stage && !departed.contains(each))
+                        .filter(each -> rollout.audience.commandKeys(each).contains(key))
+                        .filter(each -> !rollout.unneeded.getOrDefault(each, List.of()).contains(key))
+                        .toList();
+                int before = Collections.frequency(passed, stage) + rollout.tolerated;
+                Violation.unless(
+                        atRisk.size() <= (before < SINGLE_MEMBERS ? 1 : before / 2) + rollout.tolerated,
+                        "%s show the untested '%s' of %s together",
+                        atRisk,
+                        key,
+                        rollout.id);
+            }
+        }
+    }
+
     /// A copy of a map can bring the final values one by one, so this checks what a client reads.
     private static void checkValues(SimulatedHost host, Model rollout) {
         for (Draft change : rollout.changes) {
@@ -218,7 +259,12 @@ public final class RolloutChecker implements SimulationObserver {
     }
 
     private void noteHealth(SimulatedHost host, Model rollout, Exposure exposure) {
-        if (simulation.now() - exposure.since >= rollout.request.soak().toNanos()
+        List<String> unneeded = evidence.unneededKeys(host, rollout.id);
+        if (!unneeded.isEmpty()) {
+            rollout.unneeded.put(exposure.member, unneeded);
+        }
+        boolean isUnaffected = !unneeded.isEmpty() && unneeded.containsAll(rollout.audience.commandKeys(exposure.member));
+        if ((isUnaffected || simulation.now() - exposure.since >= rollout.request.soak().toNanos())
                 && evidence.hasWorked(host, rollout.id)) {
             rollout.healthy.add(exposure.member);
         }
@@ -263,12 +309,21 @@ public final class RolloutChecker implements SimulationObserver {
             Violation.unless(
                     deployment == null
                             || deployment.allowsUntested()
-                            || rollout.tested.containsAll(rollout.audience.usedKeys()),
+                            || rollout.audience.usedKeys().stream().allMatch(key -> rollout.tested.contains(key) || isUnneeded(key, rollout)),
                     "%s becomes stable, but has tested only %s",
                     rollout.id,
                     rollout.tested);
             rollout.mayBeStable = true;
         }
+    }
+
+    /// Whether the jobs of all members that had to report have rendered the values without this key.
+    private boolean isUnneeded(String key, Model rollout) {
+        List<Boolean> results = awaited(rollout, Integer.MAX_VALUE).stream()
+                .filter(each -> rollout.audience.commandKeys(each).contains(key))
+                .map(each -> rollout.unneeded.getOrDefault(each, List.of()).contains(key))
+                .toList();
+        return results.contains(true) && Collections.frequency(results, false) <= rollout.tolerated;
     }
 
     private void checkStage(SimulatedHost host, Model rollout) {

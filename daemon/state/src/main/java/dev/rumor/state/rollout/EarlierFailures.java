@@ -80,9 +80,11 @@ final class EarlierFailures {
         }
         // A new signature corrects no value.
         BitSet manifests = Manifests.accompanying(items.stream().map(Item::key).toList());
-        int[] values = IntStream.range(0, items.size()).filter(k -> !manifests.get(k)).toArray();
- boolean testsNoKey = IntStream.of(values).noneMatch(target.groups()::canTest);
-        if (mayHaveReceived && IntStream.of(values)
+        int[] values =
+                IntStream.range(0, items.size()).filter(k -> !manifests.get(k)).toArray();
+        boolean testsNoKey = IntStream.of(values).noneMatch(target.groups()::canTest);
+        if (mayHaveReceived
+                && IntStream.of(values)
                         .filter(k -> testsNoKey || target.groups().canTest(k))
                         .allMatch(k -> isRepeated(items.get(k)))) {
             withAllValues.add(target.origin().name());

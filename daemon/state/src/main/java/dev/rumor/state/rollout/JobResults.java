@@ -49,7 +49,8 @@ final class JobResults {
 
     /// The groups that these members have to test. Nobody waits for a stopped job.
     UserGroups expected(Predicate<HostProgress> condition) {
-        return UserGroups.union(positions(k -> condition.test(hosts.get(k)) && !stopped.get(k)).mapToObj(this::expected));
+        return UserGroups.union(
+                positions(k -> condition.test(hosts.get(k)) && !stopped.get(k)).mapToObj(this::expected));
     }
 
     private UserGroups expected(int position) {
@@ -68,7 +69,8 @@ final class JobResults {
     /// The members that render or soak a key which has no test yet.
     List<HostProgress> searching(BitSet tested) {
         UserGroups sought = sought(tested);
-        return positions(k -> hosts.get(k).phase() == HostPhase.SOAKING && expected(k).intersects(sought))
+        return positions(k ->
+                        hosts.get(k).phase() == HostPhase.SOAKING && expected(k).intersects(sought))
                 .mapToObj(hosts::get)
                 .toList();
     }
@@ -94,7 +96,8 @@ final class JobResults {
                     UserGroups.union(positions(k -> true)
                             .mapToObj(k -> stopped.get(k) ? unneeded.get(k).without(withWaves) : unneeded.get(k))),
                     expected(reports),
-                    UserGroups.union(positions(k -> stopped.get(k) || !reports.test(hosts.get(k))).mapToObj(this::groups)),
+                    UserGroups.union(positions(k -> stopped.get(k) || !reports.test(hosts.get(k)))
+                            .mapToObj(this::groups)),
                     withWaves);
         }
         return summary;

@@ -177,8 +177,10 @@ final class Rollout {
     /// The write that selects these members of a stage. An advancer has one key for each wave, so it cannot begin
     /// two waves at once, and cannot replace the wave of another advancer.
     Draft wave(int ofStage, BitSet positions, BitSet tested) {
-        Encoder value = new Encoder().number(ofStage).bytes(positions.toByteArray()).bytes(tested.toByteArray());
-        return Draft.put(SystemKeys.of(RolloutKeys.waves(id) + inWaves.cardinality() + "-" + advancer()), value.toBytes());
+        Encoder value =
+                new Encoder().number(ofStage).bytes(positions.toByteArray()).bytes(tested.toByteArray());
+        return Draft.put(
+                SystemKeys.of(RolloutKeys.waves(id) + inWaves.cardinality() + "-" + advancer()), value.toBytes());
     }
 
     private void addWave(KeyEntry wave, long nanos) {
@@ -239,8 +241,7 @@ final class Rollout {
     int position(Origin member) {
         for (int k = 0; k < targets.size(); k++) {
             Target target = targets.get(k);
-            if (hasBegun(k) && target.role().takesPart()
-                    && target.origin().equals(member)) {
+            if (hasBegun(k) && target.role().takesPart() && target.origin().equals(member)) {
                 return k;
             }
         }

@@ -1,6 +1,5 @@
 package dev.rumor.state.rollout;
 
-import java.util.stream.IntStream;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +96,8 @@ record RolloutDefinition(
                 new TreeMap<>(),
                 Collections.nCopies(items.size(), Coverage.UNKNOWN),
                 List.of(),
- null,
- List.of());
+                null,
+                List.of());
     }
 
     List<String> keys() {
@@ -155,7 +155,9 @@ record RolloutDefinition(
     /// Release 0.5 ignores this part, and reads a member with a stopped job as an absent one.
     private void encodeJobs(Encoder encoder) {
         BitSet stopped = new BitSet();
-        IntStream.range(0, targets.size()).filter(k -> targets.get(k).role == Role.STOPPED).forEach(stopped::set);
+        IntStream.range(0, targets.size())
+                .filter(k -> targets.get(k).role == Role.STOPPED)
+                .forEach(stopped::set);
         encoder.bytes(stopped.toByteArray());
         ifUnneeded.forEach(each -> encoder.number(each.ordinal()));
     }
@@ -177,7 +179,7 @@ record RolloutDefinition(
                     .number(deployment.deadline().toMillis());
             encoder.list(deployment.approvals(), stage -> encoder.number(stage));
             if (deployment.guardsOtherServices() || usesResults()) {
- encoder.number(deployment.guardsOtherServices() ? 1 : 0); // release 0.4 ignores it
+                encoder.number(deployment.guardsOtherServices() ? 1 : 0); // release 0.4 ignores it
             }
         }
     }
@@ -227,7 +229,8 @@ record RolloutDefinition(
                                 (int) decoder.number("stage", stages.size() - 1)),
                         decoder.hasMore() && decoder.number() != 0);
         List<Coverage> unneeded = decoder.hasMore() ? decodeJobs(decoder, described) : List.of();
-        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, equal, known, named, rules, unneeded);
+        return new RolloutDefinition(
+                starter, items, stages, described, soak, tolerated, equal, known, named, rules, unneeded);
     }
 
     /// Corrects the roles of the targets, and returns [#ifUnneeded].

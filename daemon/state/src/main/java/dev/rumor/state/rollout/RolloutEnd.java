@@ -1,9 +1,9 @@
 package dev.rumor.state.rollout;
 
-import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
@@ -34,7 +34,7 @@ public record RolloutEnd(
         BitSet tested,
         BitSet received,
         SortedMap<String, List<String>> failedGates,
- byte[] coverage) {
+        byte[] coverage) {
 
     private static final int MAX_FAILURES = 8;
 
@@ -135,7 +135,14 @@ public record RolloutEnd(
             }
             if (!decoder.hasMore()) {
                 return new RolloutEnd(
-                        reason, phases, failures, new byte[0], new BitSet(), new BitSet(), new TreeMap<>(), new byte[0]);
+                        reason,
+                        phases,
+                        failures,
+                        new byte[0],
+                        new BitSet(),
+                        new BitSet(),
+                        new TreeMap<>(),
+                        new byte[0]);
             }
             RolloutEnd end = new RolloutEnd(
                     reason,
@@ -144,8 +151,8 @@ public record RolloutEnd(
                     decoder.bytes(),
                     BitSet.valueOf(decoder.bytes()),
                     BitSet.valueOf(decoder.bytes()),
- new TreeMap<>(),
- new byte[0]);
+                    new TreeMap<>(),
+                    new byte[0]);
             for (long count = decoder.number(); count > 0; count--) {
                 end.failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
             }

@@ -1,6 +1,5 @@
 package dev.rumor.state.rollout;
 
-import java.util.function.Function;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,7 +67,8 @@ final class RolloutGates {
         List<Gate> all = local.gates(rollout.id, rollout.keys, sinceNanos);
         this.unneeded = findUnneeded(all.stream().filter(Gate::isCommand).toList());
         this.counted = all.stream()
-                .filter(gate -> gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
+                .filter(gate ->
+                        gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
                 .toList();
     }
 
@@ -85,7 +86,8 @@ final class RolloutGates {
     private UserGroups groupsOf(List<Gate> commands, Function<Gate, List<String>> keys) {
         Set<String> all = new TreeSet<>();
         commands.forEach(gate -> all.addAll(keys.apply(gate)));
-        return UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()).filter(k -> all.contains(rollout.keys.get(k))));
+        return UserGroups.ofCommands(
+                IntStream.range(0, rollout.keys.size()).filter(k -> all.contains(rollout.keys.get(k))));
     }
 
     /// Whether the values have changed nothing on this member, so that a soak time would prove nothing.
@@ -99,7 +101,9 @@ final class RolloutGates {
 
     /// Adds the results of the jobs to a note.
     RolloutNote withJobs(RolloutNote plain) {
-        return rollout.definition.usesResults() ? plain.withJobs(unneeded.bits(), hasStoppedJob(rollout, local)) : plain;
+        return rollout.definition.usesResults()
+                ? plain.withJobs(unneeded.bits(), hasStoppedJob(rollout, local))
+                : plain;
     }
 
     static boolean hasStoppedJob(Rollout rollout, RolloutHost local) {
@@ -111,7 +115,9 @@ final class RolloutGates {
         return target.role() == Role.USER
                 && !target.isRetry()
                 && hasStoppedJob(rollout, local)
-                && target.groups().without(UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()))).isEmpty()
+                && target.groups()
+                        .without(UserGroups.ofCommands(IntStream.range(0, rollout.keys.size())))
+                        .isEmpty()
                 && current(rollout, local).stream().noneMatch(Gate::isCommand);
     }
 

@@ -90,7 +90,9 @@ record RolloutNote(
                         .bytes(note.tested.toByteArray())
                         .number(note.hasReceived ? 1 : 0));
         if (byRollout.values().stream().anyMatch(note -> note.hasStoppedJob || !note.unneeded.isEmpty())) {
-            byRollout.values().forEach(note -> encoder.bytes(note.unneeded.toByteArray()).number(note.hasStoppedJob ? 1 : 0));
+            byRollout
+                    .values()
+                    .forEach(note -> encoder.bytes(note.unneeded.toByteArray()).number(note.hasStoppedJob ? 1 : 0));
         }
         return encoder.toBytes();
     }

@@ -1,7 +1,5 @@
 package dev.rumor.state.rollout;
 
-import java.util.BitSet;
-import java.time.Duration;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaContext;
@@ -14,6 +12,8 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutNote.Step;
 import dev.rumor.state.rollout.RolloutProgress.Role;
+import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -91,7 +91,9 @@ final class RolloutPlanner {
                         .toList(),
                 request.services(),
                 deployment == null ? null : complete(deployment),
-                IntStream.range(0, Waves.areSupported(status) ? items.size() : 0).mapToObj(users::coverageIfUnneeded).toList());
+                IntStream.range(0, Waves.areSupported(status) ? items.size() : 0)
+                        .mapToObj(users::coverageIfUnneeded)
+                        .toList());
         if (definition.needsTests()) {
             checkTests(definition);
         }
@@ -165,7 +167,8 @@ final class RolloutPlanner {
         for (int k = 0; k < items.size(); k++) {
             Coverage coverage = definition.coverage().get(k);
             if (coverage == Coverage.UNTESTED && !groups.canTest(k)) {
-                throw new UntestableKeyException(items.get(k).key(), users.namesOfUsers(k), users.hasOnlyStoppedJobs(k));
+                throw new UntestableKeyException(
+                        items.get(k).key(), users.namesOfUsers(k), users.hasOnlyStoppedJobs(k));
             }
             require(
                     coverage != Coverage.UNKNOWN
@@ -195,9 +198,7 @@ final class RolloutPlanner {
         }
         return new Deployment(
                 given.allowsUntested(),
-                deadline.isZero()
-                        ? request.soak().multipliedBy(maxSoaks()).plus(SPARE_TIME)
-                        : deadline,
+                deadline.isZero() ? request.soak().multipliedBy(maxSoaks()).plus(SPARE_TIME) : deadline,
                 given.approvals().stream()
                         .map(stages::indexOf)
                         .distinct()
@@ -210,7 +211,10 @@ final class RolloutPlanner {
     private int maxSoaks() {
         int count = stages.stages().size();
         UserGroups groups = UserGroups.union(stages.targets().stream().map(Target::groups));
-        int sought = groups.within(Waves.soughtGroups(request.changes().stream().map(Draft::key).toList())).bits().cardinality();
+        int sought = groups.within(Waves.soughtGroups(
+                        request.changes().stream().map(Draft::key).toList()))
+                .bits()
+                .cardinality();
         int waves = Math.min(stages.targets().size() - 1, (count - 1) * Waves.MAX_PER_STAGE);
         return count + (Waves.areSupported(status) ? Math.clamp(waves, 0, sought) : 0);
     }

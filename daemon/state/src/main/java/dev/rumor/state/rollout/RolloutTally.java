@@ -180,8 +180,8 @@ final class RolloutTally {
 
     boolean isStageHealthy() {
         return failure().isEmpty()
- && !rollout.isInWaves()
- && hosts(HostPhase.SOAKING).isEmpty()
+                && !rollout.isInWaves()
+                && hosts(HostPhase.SOAKING).isEmpty()
                 && !isTooSilent()
                 && substitute().isEmpty()
                 && awaitedKeys().isEmpty();
@@ -189,7 +189,10 @@ final class RolloutTally {
 
     /// Whether the current stage can select more of its members.
     boolean isWaveComplete() {
-        return rollout.isInWaves() && failure().isEmpty() && !isTooSilent() && jobs.searching(tested).isEmpty();
+        return rollout.isInWaves()
+                && failure().isEmpty()
+                && !isTooSilent()
+                && jobs.searching(tested).isEmpty();
     }
 
     /// No tolerance covers the only canary of a group, while more members of that group wait.
@@ -224,7 +227,8 @@ final class RolloutTally {
     }
 
     private UserGroups untestedGroups() {
-        return jobs.expected(each -> isSelected(each) && each.phase() != HostPhase.SILENT).without(new UserGroups(tested));
+        return jobs.expected(each -> isSelected(each) && each.phase() != HostPhase.SILENT)
+                .without(new UserGroups(tested));
     }
 
     private List<String> keysToTest(IntPredicate condition) {
@@ -253,7 +257,8 @@ final class RolloutTally {
     Draft selection(int stage) {
         BitSet waiting = new BitSet();
         IntStream.range(0, hosts.size())
-                .filter(k -> hosts.get(k).stage() == stage && hosts.get(k).role().takesPart() && !rollout.hasBegun(k))
+                .filter(k ->
+                        hosts.get(k).stage() == stage && hosts.get(k).role().takesPart() && !rollout.hasBegun(k))
                 .forEach(waiting::set);
         BitSet wave = Waves.next(rollout, stage, waiting, jobs.sought(tested));
         return wave.isEmpty() || wave.equals(waiting)
@@ -385,17 +390,15 @@ final class RolloutTally {
                 definition.stages(),
                 rollout.stage(),
                 withStoppedJobs().stream()
-                        .map(each -> each.role() == Role.STOPPED
-                                ? asStopped(each, HostPhase.WAITING, Role.ABSENT)
-                                : each)
+                        .map(each ->
+                                each.role() == Role.STOPPED ? asStopped(each, HostPhase.WAITING, Role.ABSENT) : each)
                         .sorted(Comparator.comparingInt(HostProgress::stage))
                         .toList(),
                 definition.soak(),
                 rollout.tolerated(),
                 rollout.advancer(),
                 endEntry == null ? 0 : endEntry.wallMillis(),
-                definition.withSkipped(coverage(),
-                        same -> Coverage.UNCHANGED),
+                definition.withSkipped(coverage(), same -> Coverage.UNCHANGED),
                 definition.services(),
                 definition.deployment(),
                 phase.hasEnded() ? Outlook.ENDED : new Outlook(waitingFor(), awaitsApproval(), remaining()));

@@ -1,6 +1,5 @@
 package dev.rumor.state.rollout;
 
-import java.util.function.Function;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -195,7 +195,9 @@ final class RolloutUsers {
 
     private Role role(Candidate candidate) {
         if (!candidate.isAvailable() && !countsAllMembers()) {
-            return !candidate.isPresent ? Role.ABSENT : candidate.checks.isInMaintenance() ? Role.MAINTENANCE : Role.STOPPED;
+            return !candidate.isPresent
+                    ? Role.ABSENT
+                    : candidate.checks.isInMaintenance() ? Role.MAINTENANCE : Role.STOPPED;
         } else if (isUser(candidate)) {
             return Role.USER;
         }
@@ -248,14 +250,13 @@ final class RolloutUsers {
 
     /// Whether the only users of the key are stopped jobs.
     boolean hasOnlyStoppedJobs(int key) {
-        return !isUseAssumed(key) && candidates.stream().allMatch(each -> each.uses.get(key).compareTo(Use.STOPPED) <= 0);
+        return !isUseAssumed(key)
+                && candidates.stream().allMatch(each -> each.uses.get(key).compareTo(Use.STOPPED) <= 0);
     }
 
     private Coverage coverage(int key, Function<Candidate, Use> use) {
-        Use strongest = candidates.stream()
-                .map(use)
-                .max(Comparator.naturalOrder())
-                .orElse(Use.UNKNOWN);
+        Use strongest =
+                candidates.stream().map(use).max(Comparator.naturalOrder()).orElse(Use.UNKNOWN);
         if (strongest.isUser() || isUseAssumed(key)) {
             return Coverage.UNTESTED;
         }

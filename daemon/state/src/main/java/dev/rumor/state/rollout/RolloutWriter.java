@@ -153,9 +153,7 @@ final class RolloutWriter {
         if (rollout.stage() + 1 < rollout.definition.stages().size()) {
             write(tally.selection(rollout.stage() + 1));
         } else if (!tally.untestedKeys().isEmpty()) {
-            write(tally.end(
-                    RolloutEnd.Cause.FAILED,
-                    tally.whyUntested()));
+            write(tally.end(RolloutEnd.Cause.FAILED, tally.whyUntested()));
         } else {
             String problem = write(tally.finalWrite(""), rollout.entry.attributes());
             if (!problem.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.rumor.state.rollout;
 
-import java.util.stream.IntStream;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 

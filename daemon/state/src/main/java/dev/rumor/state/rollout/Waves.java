@@ -1,12 +1,12 @@
 package dev.rumor.state.rollout;
 
-import java.util.List;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,13 +53,17 @@ public final class Waves {
         sought.bits().stream().forEach(group -> room[group] = room[group] < SINGLE_MEMBERS ? 1 : room[group] / 2);
         BitSet wave = new BitSet();
         // Similar hosts have similar names, so a wave in the order of the plan would hit many users at once.
-        waiting.stream().boxed().sorted(Comparator.comparing(k -> rank(rollout, k))).forEach(position -> {
-            Target target = rollout.targets().get(position);
-            if (target.groups().intersects(sought) && groups(target, sought).allMatch(group -> room[group] > 0)) {
-                groups(target, sought).forEach(group -> room[group]--);
-                wave.set(position);
-            }
-        });
+        waiting.stream()
+                .boxed()
+                .sorted(Comparator.comparing(k -> rank(rollout, k)))
+                .forEach(position -> {
+                    Target target = rollout.targets().get(position);
+                    if (target.groups().intersects(sought)
+                            && groups(target, sought).allMatch(group -> room[group] > 0)) {
+                        groups(target, sought).forEach(group -> room[group]--);
+                        wave.set(position);
+                    }
+                });
         return wave;
     }
 

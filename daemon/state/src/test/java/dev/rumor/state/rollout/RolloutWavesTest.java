@@ -47,8 +47,12 @@ class RolloutWavesTest {
 
     /// The jobs of these hosts pass, and need only these keys.
     private void need(String hosts, String... needed) {
-        List<String> unneeded = keys.stream().filter(key -> !List.of(needed).contains(key)).toList();
-        setJobs(hosts, Use.COMMAND, Gate.command("job", Verdict.PASSING, "", List.of(needed)).withUnneeded(unneeded));
+        List<String> unneeded =
+                keys.stream().filter(key -> !List.of(needed).contains(key)).toList();
+        setJobs(
+                hosts,
+                Use.COMMAND,
+                Gate.command("job", Verdict.PASSING, "", List.of(needed)).withUnneeded(unneeded));
         Stream.of(hosts.split("")).forEach(name -> host(name).isReading = needed.length > 0);
     }
 
@@ -90,7 +94,9 @@ class RolloutWavesTest {
     }
 
     private List<String> reached(String among) {
-        return Stream.of(among.split("")).filter(name -> host(name).seen.contains("new")).toList();
+        return Stream.of(among.split(""))
+                .filter(name -> host(name).seen.contains("new"))
+                .toList();
     }
 
     private void assertEnds(Phase phase, Coverage... coverage) {
@@ -111,7 +117,8 @@ class RolloutWavesTest {
         need("def", "k");
         start(SOAK_SECONDS - 1);
         assertThat(reached("def")).hasSize(1);
-        assertThat(status().outlook().waitingFor()).startsWith("a test of k on " + reached("def").getFirst());
+        assertThat(status().outlook().waitingFor())
+                .startsWith("a test of k on " + reached("def").getFirst());
         assertEnds(Phase.COMPLETED, Coverage.TESTED);
     }
 
