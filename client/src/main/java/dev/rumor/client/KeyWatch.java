@@ -148,8 +148,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     /// Names the keys that had a part in the output of this job, see [WatchReporter#openJob]. Call it before each
     /// report of a result: a success tests only these keys. A very large scope counts as all names. It has no
-    effect
-    /// on a job that is no gate.
+    /// effect on a job that is no gate.
     public void reportScope(KeyScope scope) {
         Arguments.required(scope, "scope");
         if (job == null) {
