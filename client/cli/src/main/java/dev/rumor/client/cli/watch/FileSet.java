@@ -2,7 +2,6 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.NullMarked;
 /// [FileLayout] explains the names and the paths of the files.
 @NullMarked
 public final class FileSet implements AutoCloseable {
-    private static final String PREVIOUS = "previous";
-
     private interface Change {
         void run() throws IOException;
     }
@@ -57,6 +54,9 @@ public final class FileSet implements AutoCloseable {
     private List<String> unusedRules = List.of();
     private volatile FileJournal journal;
     private KeyFiles files;
+
+    /// From the last commit, so that an update without a change does not accept an edit.
+    private Optional<LaterEdits> laterEdits = Optional.empty();
 
     /// After a failed write of the journal, only the disk knows the last good version.
     private boolean mustReopen;
@@ -106,7 +106,7 @@ public final class FileSet implements AutoCloseable {
 
     private KeyFiles openFiles() throws IOException {
         if (journal.isChanging) {
-            moveBack();
+            previous().moveBack();
             journal.attempts.failedKeys.addAll(journal.paths());
         }
         return KeyFiles.open(journal, this::chosenAccess, log);
@@ -183,7 +183,11 @@ public final class FileSet implements AutoCloseable {
 
     /// See [ChangeTarget#whyOutdated].
     public synchronized Supplier<String> laterEdits() {
-        return new LaterEdits(tree, journal.good, this::chosenAccess)::problem;
+        return laterEdits.orElseGet(this::watchForEdits)::problem;
+    }
+
+    private LaterEdits watchForEdits() {
+        return new LaterEdits(tree, journal.good, this::chosenAccess);
     }
 
     /// Writes the files that differ. Call [#commit] or [#restore] next; after an exception, call [#restore].
@@ -248,8 +252,8 @@ public final class FileSet implements AutoCloseable {
             }
         }
         if (differs) {
-            linkPrevious();
-            files.write().forEach(key -> changed.add(key.substring(journal.prefix.length())));
+            previous().link(files.pendingKeys().stream().map(this::pathOfKey).toList());
+            files.write().forEach(key -> changed.add(pathOfKey(key)));
             requireAll();
         }
     }
@@ -277,55 +281,12 @@ public final class FileSet implements AutoCloseable {
         }
     }
 
-    /// Hard links to the files that the current change replaces, so that an undo needs no free space.
-    private FileCopies previous(String path) {
-        return new FileCopies(
-                further.privateDirectoryFor(journal, tree.file(path)).resolve(PREVIOUS));
+    private PreviousFiles previous() {
+        return new PreviousFiles(journal, further, tree, log);
     }
 
-    private void clearPrevious() throws IOException {
-        new FileCopies(journal.own.resolve(PREVIOUS)).clear();
-        for (FileJournal each : further.journals()) {
-            new FileCopies(each.own.resolve(PREVIOUS)).clear();
-        }
-    }
-
-    private void linkPrevious() throws IOException {
-        clearPrevious();
-        for (String key : files.pendingKeys()) {
-            String path = key.substring(journal.prefix.length());
-            try {
-                Files.createLink(previous(path).reserve(path), tree.file(path));
-            } catch (FileSystemException e) {
-                // A new file needs no link, and the journal restores a file of another file system.
-                if (FileWrites.isDiskFull(e)) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private void moveBack() {
-        tree.forgetMounts();
-        for (String path : journal.paths()) {
-            try {
-                byte[] content = tree.read(path);
-                if (Files.exists(FileWrites.temporary(tree.file(path)))) {
-                    Files.delete(FileWrites.temporary(tree.file(path)));
-                }
-                Path link = previous(path).of(path);
-                if (Files.exists(link) && !tree.mounts().isMounted(tree.file(path))) {
-                    new EditedFiles(journal, log).keep(path, content, null);
-                    Files.move(link, tree.file(path), StandardCopyOption.ATOMIC_MOVE);
-                } else if (content != null
-                        && Optional.empty().equals(journal.replaced.get(path))
-                        && KeyState.hash(content).equals(journal.planned.get(path))) {
-                    Files.delete(tree.file(path));
-                }
-            } catch (IOException blocked) {
-                // KeyFiles restores the file from the journal, or reports the problem.
-            }
-        }
+    private String pathOfKey(String key) {
+        return key.substring(journal.prefix.length());
     }
 
     /// The installed files become the last good version, including those that already had the right content.
@@ -347,6 +308,7 @@ public final class FileSet implements AutoCloseable {
                 files.commit();
             }
             journal.names.keySet().retainAll(journal.good.keySet());
+            laterEdits = Optional.of(watchForEdits());
             further.releaseUnused(journal);
         });
     }
@@ -357,7 +319,7 @@ public final class FileSet implements AutoCloseable {
     public synchronized void restore(boolean wasReloaded) throws IOException {
         finish(() -> {
             if (journal.isChanging) {
-                moveBack();
+                previous().moveBack();
             }
             if (wasReloaded) {
                 saveUnconfirmed();
@@ -375,7 +337,7 @@ public final class FileSet implements AutoCloseable {
         ensureOpen();
         try {
             change.run();
-            clearPrevious();
+            previous().clear();
         } catch (IOException | RumorException e) {
             mustReopen = true;
             ensureOpen();
@@ -419,6 +381,7 @@ public final class FileSet implements AutoCloseable {
                 }
             }
             if (!changed.isEmpty()) {
+                laterEdits = Optional.empty();
                 saveUnconfirmed();
                 journal.finish();
             }

@@ -3,7 +3,6 @@ package dev.rumor.client.cli.watch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -97,11 +96,8 @@ final class FurtherDirectories implements AutoCloseable {
     }
 
     private static String readMark(Path directory) throws IOException {
-        try {
-            return Files.readString(directory.resolve(FilePaths.RESERVED).resolve(MAIN));
-        } catch (NoSuchFileException unmarked) {
-            return "";
-        }
+        Path file = directory.resolve(FilePaths.RESERVED).resolve(MAIN);
+        return Files.isReadable(file) ? Files.readString(file) : "";
     }
 
     private void abandon(FileJournal main, Path directory, String reason) throws IOException {

@@ -317,6 +317,26 @@ class WatchWriteTest {
     }
 
     @Test
+    void theWatcherFollowsALinkToANewRelease() throws Exception {
+        Files.createSymbolicLink(directory(), Files.createDirectory(home.resolve("r1")));
+        Files.createDirectory(home.resolve("r2"));
+        Path moved = home.resolve("moved");
+        assertThat(new ProcessBuilder("mkfifo", moved.toString()).start().waitFor()).isZero();
+        String command = "cd '" + home + "'; [ -e r2/a ] || { rm conf.d; ln -s r2 conf.d; : >moved; }";
+        keys.onWatch(events -> {
+            events.send(state("nginx/a", "1"));
+            Files.readString(moved);
+            events.send(set("nginx/a", "2"), LIVE);
+        });
+
+        assertThat(Cli.run(daemon, "", "watch", "nginx/", "--write=" + directory(), "--exec=" + command)
+                        .err())
+                .containsSubsequence("failed: " + directory() + " has become another directory", "continuing there");
+        assertThat(home.resolve("r1/a")).doesNotExist();
+        assertThat(home.resolve("r2/a")).hasContent("2");
+    }
+
+    @Test
     void aDirectoryBelongsToOnePrefix() {
         keys.onWatch("nginx/a", "1").onWatch("apache/a", "1");
         watch();

@@ -4,6 +4,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.cli.formats.TomlSettings;
 import dev.rumor.client.cli.watch.AccessOptions;
+import dev.rumor.client.cli.watch.FileLayout;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
@@ -15,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class JobFile {
     private static final String SERVICE = "service:";
+    private static final String MATCH = "match";
     private static final int MAX_SOURCES = 32;
     private static final List<String> SETTINGS = List.of(
             "sources",
@@ -42,10 +45,12 @@ final class JobFile {
             "pause",
             "signers",
             "identity",
-            "allow_unsigned");
+            "allow_unsigned",
+            MATCH);
 
     private final Path file;
     private final TomlSettings settings;
+    private final Map<String, TomlSettings> tables;
     private final boolean runsHere;
 
     /// @param runsHere false for a dry run, whose host can lack the owner and the identity
@@ -58,6 +63,7 @@ final class JobFile {
         } catch (IllegalArgumentException e) {
             throw RumorException.failed(String.valueOf(e.getMessage()));
         }
+        tables = settings.tables(MATCH, List.of("directory", "mode", "owner"));
     }
 
     /// @param directories the names of the other jobs, by their directory
@@ -138,20 +144,55 @@ final class JobFile {
     }
 
     private Job.Target target(boolean hasSecrets, Map<Path, String> directories) {
-        Optional<Path> directory = settings.text("directory", this::path);
+        Optional<Path> directory = directory(settings, directories);
         if (directory.isEmpty() && hasSecrets) {
             throw settings.error("identity", "a job with secrets needs a 'directory'");
         }
-        directory.map(directories::get).ifPresent(other -> {
-            throw settings.error("directory", "the job '" + other + "' uses it too; combine the jobs");
+        String mode = mode(settings).orElse(hasSecrets ? "600" : "");
+        String owner = owner(settings).orElse("");
+        List<FileLayout.Rule> rules = new ArrayList<>();
+        tables.forEach((pattern, table) -> {
+            checkPattern(pattern, table);
+            Optional<Path> further = directory(table, directories);
+            if (further.isPresent() && directory.isEmpty()) {
+                throw table.error("directory", "the job also needs a 'directory' above the first table");
+            }
+            rules.add(new FileLayout.Rule(
+                    pattern, further, mode(table).orElse(mode), owner(table).orElse(owner)));
         });
-        settings.text("mode", text -> AccessOptions.of(text, ""));
-        settings.text("owner", text -> AccessOptions.of("", runsHere ? text : ""));
-        return new Job.Target(
-                directory,
-                text("mode").orElse(hasSecrets ? "600" : ""),
-                text("owner").orElse(""),
-                List.of());
+        return new Job.Target(directory, mode, owner, List.copyOf(rules));
+    }
+
+    /// A pattern that cannot match would give a secret the mode of the other files.
+    private static void checkPattern(String pattern, TomlSettings table) {
+        try {
+            KeyPattern.anyOf(List.of(pattern));
+        } catch (IllegalArgumentException e) {
+            throw table.error(MATCH, String.valueOf(e.getMessage()));
+        }
+        if (pattern.matches("\\.{0,2}/.*")) {
+            throw table.error(MATCH, "'" + pattern + "' is a path; use the name of the file, as in \"*.key\"");
+        } else if (pattern.matches(".*\\.(peb|age)")) {
+            throw table.error(MATCH, "'" + pattern + "' names a key, but its file loses .peb or .age; omit the ending");
+        }
+    }
+
+    private Optional<Path> directory(TomlSettings table, Map<Path, String> directories) {
+        Optional<Path> directory = table.text("directory", this::path);
+        directory.map(directories::get).ifPresent(other -> {
+            throw table.error("directory", "the job '" + other + "' uses it too; combine the jobs");
+        });
+        return directory;
+    }
+
+    private static Optional<String> mode(TomlSettings table) {
+        table.text("mode", text -> AccessOptions.of(text, ""));
+        return table.text("mode", Function.identity());
+    }
+
+    private Optional<String> owner(TomlSettings table) {
+        table.text("owner", text -> AccessOptions.of("", runsHere ? text : ""));
+        return table.text("owner", Function.identity());
     }
 
     private Job.Commands commands() {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.LocalHost;
+import dev.rumor.client.cli.watch.FileLayout.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +54,56 @@ class JobFileTest {
         JobList list = read("new.toml", "sources = ['b/']\ndirectory = './out/'");
         assertThat(list.jobs()).containsOnlyKeys("running");
         assertThat(list.errors()).containsOnlyKeys("new");
+    }
+
+    @Test
+    void aTableInheritsTheSettingsOfItsJob() throws IOException {
+        Job job = read("a.toml", """
+                        sources = ['a/']
+                        directory = 'out'
+                        identity = 'a.toml'
+                        allow_unsigned = true
+                        owner = '7'
+                        [match."z/*.crt"]
+                        mode = '644'
+                        [match.'*.key']
+                        directory = 'private'
+                        owner = ':8'
+                        """).jobs().get("a");
+
+        assertThat(job.target().directory()).contains(directory.resolve("out"));
+        assertThat(job.target().rules())
+                .containsExactly(
+                        new Rule("z/*.crt", Optional.empty(), "644", "7"),
+                        new Rule("*.key", Optional.of(directory.resolve("private")), "600", ":8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [match."b"]      | mode = '999'     | line 6: mode: must be an octal
+            [match."b"]      | reload = 'x'     | line 6: reload: a table has only directory, mode, owner; write
+            [match."b"]      | directory = 'x'  | line 6: directory: the job also needs a 'directory'
+            [match."*.peb"]  | mode = '600'     | line 5: match: '*.peb' names a key
+            [match."/etc/b"] | mode = '600'     | line 5: match: '/etc/b' is a path
+            [match.""]       | mode = '600'     | line 5: match: a pattern must have
+            [match.site.key] | mode = '600'     | line 5: match: must be a table with a name in quotes
+            [[match."b"]]    | mode = '600'     | line 5: match: must be a table with a name in quotes
+            """)
+    void anErrorInATableNamesItsLine(String header, String line, String error) throws IOException {
+        String start = "sources = ['a/']\nmode = '600'\n[match.a]\nmode = '644'\n";
+
+        assertThat(read("a.toml", start + header + "\n" + line).errors().get("a"))
+                .contains(error);
+    }
+
+    @Test
+    void aTableCannotShareADirectoryWithAnotherJob() throws IOException {
+        read("running.toml", "sources = ['a/']\ndirectory = 'a'\n[match.x]\ndirectory = 'out'");
+        read("b.toml", "sources = ['b/']\ndirectory = 'out'");
+        JobList list = read("c.toml", "sources = ['c/']\ndirectory = 'c'\n[match.x]\ndirectory = 'a'");
+
+        assertThat(list.jobs()).containsOnlyKeys("running");
+        assertThat(list.errors().values()).hasSize(2).allMatch(each -> each.contains("'running' uses it too"));
     }
 
     @Test
