@@ -39,6 +39,26 @@ await open(url, { viewport }, async page => {
   assert.equal(questions, before, "the questions end with the view");
 });
 
+await open(`${url}#/consumers`, { viewport }, async page => {
+  await shows(page, "#jobs", "3 jobs, 1 needs attention");
+  await shows(page, "#jobs tbody tr:first-child", /haproxy\s*n1\s*unknown\s*failing\s*check: <b>exit code 1/);
+  await shows(page, "#jobs tbody tr:last-child", /nginx\s*n1\s*<i>4f2a9c1.*running/s);
+  assert.equal(await page.locator("#jobs tbody tr").count(), 2);
+  assert.equal(await page.locator("#jobs b, #jobs i").count(), 0);
+  await page.screenshot({ path: `${screenshots}/jobs.png` });
+
+  const installed = { id: "ci~k3f9x2/ebnjl7dk1z40", time: new Date().toISOString(), message: "4f2a9c1", staged: false };
+  const jobs = Array.from({ length: 1000 }, (_, k) => ({
+    host: `web-${k}`, name: "nginx", state: "running", description: "running", needs_attention: false, installed,
+  }));
+  jobs[7].installed = { ...installed, id: "ci~k3f9x2/ebnjl7dk1z41", message: "9be0d77", staged: true };
+  await page.route(/v1\/jobs/, route => route.fulfill({ json: { jobs } }));
+  await page.locator("#jobs").getByRole("button", { name: "Refresh" }).click();
+  await shows(page, "#jobs tbody tr:first-child", /999 hosts\s*4f2a9c1/);
+  await shows(page, "#jobs tbody tr:last-child", /web-7\s*9be0d77\s*staged/);
+  await page.screenshot({ path: `${screenshots}/jobs-large.png` });
+});
+
 await open(url, { viewport }, async page => {
   const consumers = Array.from({ length: 5000 }, (_, k) => ({
     host: `web-${k % 1000}`, name: `c${Math.floor(k / 1000)}`, topics: ["cache.*"], lag: 0,
@@ -60,6 +80,7 @@ await open(`${mixedUrl}#/consumers`, { viewport, unavailablePath: "/v1/consumers
   await shows(page, "#consumers [role=alert]", /upgrade old.*other members are unknown/);
   await shows(page, "#consumers h2", "Consumers of this node");
   assert.deepEqual(await cells(page, 2), ["local"]);
+  await shows(page, "#jobs tbody tr", /unknown\s*old.*the host runs a release before 0.6/s);
   await page.screenshot({ path: `${screenshots}/consumers-mixed.png` });
 });
 

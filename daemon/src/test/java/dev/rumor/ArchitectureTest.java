@@ -102,20 +102,21 @@ class ArchitectureTest {
         host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup access history api host storage state protocol client
-        requests   | requests consumers access usage schema doctor backup history rollouts services api security \
-                     host wire state protocol client
+        requests   | requests consumers jobs access usage schema doctor backup history rollouts services api \
+                     security host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts usage services api net security host wire state protocol client
         consumers  | consumers api host wire storage protocol client
-            doctor     | doctor access api security host wire state protocol client
+        jobs       | jobs consumers doctor usage api host wire state protocol client
+        doctor     | doctor access api security host wire state protocol client
         usage      | usage api net host wire storage state protocol client
         schema     | schema api state client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access consumers doctor rollouts usage history services requests api net security settings \
-                         tcp host wire storage state protocol client
+        node       | node access consumers jobs doctor rollouts usage history services requests api net security \
+                     settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client
@@ -187,7 +188,7 @@ class ArchitectureTest {
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
                         "dev\\.rumor\\.(tcp\\.clients\\.(ClientHandler|ClientTransport|FairQueue"
-                                + "|ServiceHandler|RolloutHandler|CatalogStream)"
+                                + "|ServiceHandler|RolloutHandler|JobHandler|CatalogStream)"
                                 + "|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
                                 + "|wire\\.clients\\.(ClientCodec|Request|Reply)"
                                 + "|wire\\.frame\\.(Framing|MalformedException))(\\$.*)?")
@@ -195,7 +196,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .haveNameMatching("dev\\.rumor\\.tcp\\.clients\\."
-                        + "(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
+                        + "(ClientHandler|ServiceHandler|RolloutHandler|JobHandler|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

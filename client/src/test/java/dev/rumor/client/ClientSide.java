@@ -124,4 +124,8 @@ public final class ClientSide {
         return ConsumerMessages.toProtobuf(consumer, connection, batch, awaitsSave)
                 .getAcknowledge();
     }
+
+    public static dev.rumor.proto.client.v2.RetainJobsRequest encode(JobFiles files) {
+        return JobMessages.toProtobuf(files);
+    }
 }

@@ -92,7 +92,7 @@ class ConsumerCommandsTest {
         tail --exec true --reply                 | --reply needs --consumer
         tail --exec true --json                  | --json cannot be combined with --exec
         tail --exec=                             | --exec: the command is empty
-        set a b --wait handled                   | --wait handled applies only to broadcast
+        schema delete a --wait handled           | --wait handled applies only to broadcasts and to changes of keys
         broadcast --whole text                   | TEXT and --whole cannot be combined
         members n1 --follow                      | NAME and --follow cannot be combined
         consumers remove                         | remove needs NAME

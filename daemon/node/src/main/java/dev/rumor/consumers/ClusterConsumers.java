@@ -202,7 +202,7 @@ public final class ClusterConsumers {
         });
     }
 
-    static NodeException incompleteRemoval(String subject, List<String> removed, List<String> silent) {
+    public static NodeException incompleteRemoval(String subject, List<String> removed, List<String> silent) {
         return new NodeException(
                 ErrorCode.OUTCOME_UNKNOWN,
                 subject + " " + (removed.isEmpty() ? "" : "was removed on " + ReaderText.abridge(removed) + ", but ")

@@ -333,11 +333,7 @@ final class LocalConsumer {
     }
 
     private String since(long millis) {
-        return roughly(Duration.ofMillis(now() - millis));
-    }
-
-    static String roughly(Duration time) {
-        return Quantity.format(Duration.ofSeconds(Math.max(1, time.toSeconds())));
+        return Quantity.format(Duration.ofSeconds(Math.max(1, (now() - millis) / 1_000)));
     }
 
     private static String withReason(String state, String reason) {

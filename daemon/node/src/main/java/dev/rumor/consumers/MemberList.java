@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The members at one moment, by name.
-record MemberList(SortedMap<String, MemberStatus> byName) {
+public record MemberList(SortedMap<String, MemberStatus> byName) {
 
-    static MemberList of(MemberQueries queries) {
+    public static MemberList of(MemberQueries queries) {
         SortedMap<String, MemberStatus> byName = new TreeMap<>();
         queries.members()
                 .forEach(each -> byName.merge(
@@ -21,22 +21,22 @@ record MemberList(SortedMap<String, MemberStatus> byName) {
         return new MemberList(byName);
     }
 
-    boolean contains(String host) {
+    public boolean contains(String host) {
         return byName.containsKey(host);
     }
 
-    boolean canAnswer(String host) {
+    public boolean canAnswer(String host) {
         MemberStatus status = byName.get(host);
         return status != null && MemberQueries.canAnswer(status);
     }
 
-    boolean isBeforeRelease06(String host) {
+    public boolean isBeforeRelease06(String host) {
         MemberStatus status = byName.get(host);
         return status != null && !Question.Topic.HANDLING.isKnownTo(status.member());
     }
 
     /// The description of a consumer whose host has not answered.
-    String describeSilence(String host) {
+    public String describeSilence(String host) {
         return canAnswer(host) ? "unknown: the host has not answered" : "unknown: the host is absent";
     }
 

@@ -13,17 +13,6 @@
 /// | `ClusterConsumers`, `HandlingWait` | ask the members |
 /// | `ConsumerAnswers` | answers them |
 ///
-/// A job of `rumor apply` is a consumer of keys. It has an entry too, but no file: it reports its result for each
-/// connection.
-///
-/// | Class | Purpose |
-/// |---|---|
-/// | `JobsFeature` | connects the parts to the node |
-/// | `LocalJobs`, `LocalJob` | the jobs of this node, and the state of one |
-/// | `JobDescriptions`, `JobPublisher`, `JobRegistry` | make an entry, write it, and know those of all members |
-/// | `JobKeys` | compares the cursor of a job with the keys |
-/// | `ClusterJobs`, `JobWait`, `JobQuestion`, `JobAnswers` | ask the members, and answer them |
-///
 /// All methods run on the event loop, unless they say otherwise.
 ///
 /// This package is internal and can change in any release.

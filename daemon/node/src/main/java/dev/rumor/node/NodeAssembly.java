@@ -2,7 +2,6 @@ package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.consumers.ConsumersFeature;
-import dev.rumor.consumers.JobsFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.LoopQueryHost;
@@ -10,6 +9,7 @@ import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.OwnLineage;
+import dev.rumor.jobs.JobsFeature;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeRequests;

@@ -8,7 +8,7 @@ import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
-import dev.rumor.consumers.JobsFeature;
+import dev.rumor.jobs.JobsFeature;
 import dev.rumor.wire.entries.JobEntry;
 import java.time.Duration;
 import java.util.List;

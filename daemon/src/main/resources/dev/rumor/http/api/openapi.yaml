@@ -683,13 +683,48 @@ paths:
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/jobs:
+    get:
+      operationId: jobs
+      tags: [consumers]
+      summary: Ask the members which change each job has installed.
+      description: |
+        A client sees its own jobs, and those whose keys it may get or set. The directory, the change and the reason of
+        a failure need the right to get all sources of the job. A member before release 0.6 has one unknown job with an
+        empty name. A silent member delays the response by a few seconds.
+      parameters:
+        - name: host
+          in: query
+          description: The name of a member, `*` for all, or empty for this node.
+          schema: { type: string, default: "*" }
+      responses:
+        "200":
+          description: The jobs.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [jobs]
+                properties:
+                  jobs: { type: array, items: { $ref: "#/components/schemas/Job" } }
+                additionalProperties: false
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/consumers/{name}:
     delete:
       operationId: removeConsumer
       tags: [consumers]
-      summary: Remove a consumer. Only an admin can remove the consumer of another client.
+      summary: Remove a consumer or a stopped job. Only an admin can remove those of another client.
       parameters:
-        - { $ref: "#/components/parameters/consumer" }
+        - name: name
+          in: path
+          required: true
+          description: The name of a consumer, or `job:` and the name of a job.
+          schema: { type: string }
         - name: host
           in: query
           description: The name of a member, `*` for all, or empty for this node.
@@ -2404,6 +2439,27 @@ components:
             id: { $ref: "#/components/schemas/Id" }
             reason: { type: string }
             time: { $ref: "#/components/schemas/Time" }
+          additionalProperties: false
+      additionalProperties: false
+    Job:
+      type: object
+      required: [host, name, directory, state, description, needs_attention]
+      properties:
+        host: { $ref: "#/components/schemas/Name" }
+        name: { type: string }
+        directory: { type: string }
+        state: { type: string, description: As for a consumer. }
+        description: { type: string, description: The state for people., examples: [applying a change] }
+        needs_attention: { type: boolean, description: "It is stuck, failing or stopped." }
+        installed:
+          description: The newest write or deletion among the keys from which the files were made.
+          type: object
+          required: [id, time, message, staged]
+          properties:
+            id: { $ref: "#/components/schemas/Id" }
+            time: { $ref: "#/components/schemas/Time" }
+            message: { type: string }
+            staged: { type: boolean, description: A rollout was still testing it. }
           additionalProperties: false
       additionalProperties: false
     Handling:

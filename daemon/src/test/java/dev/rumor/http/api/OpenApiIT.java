@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
 import java.io.BufferedReader;
@@ -58,6 +59,7 @@ class OpenApiIT {
         checkSchemas(withLargeValues);
         checkUsage(node);
         checkConsumers(node);
+        checkJobs(node);
         checkErrors(node);
         assertThat(api.checked().stream()
                         .map(each -> each.replaceAll(" [0-9]+$", ""))
@@ -247,6 +249,18 @@ class OpenApiIT {
                         send(node, "DELETE", "/v1/usage", "/v1/usage?prefix=f/&client=curl", ""),
                         send(node, "DELETE", "/v1/usage/{key}", "/v1/usage/f/a?client=curl", "")))
                 .allMatch(each -> each.statusCode() == 200);
+    }
+
+    private void checkJobs(Rumor node) {
+        node.set("checked/a", new byte[0]).join();
+        try (TestJob job = new TestJob(node, "web", "checked/")) {
+            job.succeed();
+            await().until(() ->
+                    send(node, "GET", "/v1/jobs", "/v1/jobs", "").body().contains("installed"));
+        }
+        String path = "/v1/consumers/{name}";
+        await().until(() ->
+                send(node, "DELETE", path, "/v1/consumers/job:web", "").statusCode() == 200);
     }
 
     private void checkConsumers(Rumor node) throws Exception {

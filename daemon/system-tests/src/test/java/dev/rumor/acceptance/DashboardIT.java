@@ -24,6 +24,7 @@ import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.EarlierRelease;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.program.ProgramSettings;
@@ -216,9 +217,17 @@ class DashboardIT {
                                     .filter(ConsumerStatus::needsAttention)
                                     .count()
                             == 2);
-            Files.createDirectories(SCREENSHOTS);
+            TestJob.set(first, "web/a", "<i>4f2a9c1");
+            try (TestJob one = new TestJob(first, "nginx", "web/").in("/one");
+                    TestJob other = new TestJob(first, "nginx", "web/").in("/other");
+                    TestJob failing = new TestJob(first, "haproxy", "web/")) {
+                one.succeed();
+                other.succeed();
+                failing.fail("check: <b>exit code 1");
+                Files.createDirectories(SCREENSHOTS);
 
-            browser.check("consumers.mjs", url(server), SCREENSHOTS, url(mixed));
+                browser.check("consumers.mjs", url(server), SCREENSHOTS, url(mixed));
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.acceptance.Program;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
@@ -14,8 +15,12 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +62,49 @@ class ConsumersWith05IT {
                     .isInstanceOfSatisfying(
                             RumorException.class,
                             refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.NEEDS_UPGRADE));
+        }
+    }
+
+    private Program apply(Release release, String name, Host host) throws IOException {
+        Files.writeString(directory.resolve(name + ".toml"), "sources = ['web/']\ndirectory = '" + name + "'\n");
+        return release.start(directory, Map.of(), List.of("apply", name + ".toml", "--node", host.address()));
+    }
+
+    @Test
+    void jobsRunInAMixedClusterAndThoseOfRelease05AreUnknown() throws IOException {
+        Release release = Release.of("0.5");
+        try (Host old = new Host(directory, "old", "--data-dir", "old")
+                        .start(release)
+                        .awaitReady();
+                Host web = new Host(directory, "web", "--data-dir", "web", "--seeds", old.address())
+                        .start(Release.CURRENT);
+                RumorClient client = connect(web);
+                Program _ = apply(Release.CURRENT, "at-old", old);
+                Program _ = apply(release, "older", web);
+                Program _ = apply(Release.CURRENT, "newer", web)) {
+            await().atMost(MINUTE)
+                    .ignoreException(RumorException.class)
+                    .until(() -> client.jobs("*").size() == 3);
+            client.set("web/a", "1".getBytes(UTF_8));
+
+            assertThat(client.awaitJobs(List.of("web/a"), MINUTE))
+                    .extracting(each ->
+                            each.host() + " " + each.name() + " " + each.state().label())
+                    .containsExactly("old  unknown", "web job:newer handled", "web job:older unknown");
+            for (String name : List.of("at-old", "older", "newer")) {
+                await().atMost(MINUTE)
+                        .untilAsserted(
+                                () -> assertThat(directory.resolve(name + "/a")).hasContent("1"));
+            }
+            assertNeedsUpgrade(old, each -> each.jobs("*"), "without consumers");
+
+            web.daemon().stop();
+            try (RumorClient downgraded = connect(web.start(release))) {
+                downgraded.set("web/a", "2".getBytes(UTF_8));
+            }
+            await().atMost(MINUTE)
+                    .untilAsserted(
+                            () -> assertThat(directory.resolve("newer/a")).hasContent("2"));
         }
     }
 

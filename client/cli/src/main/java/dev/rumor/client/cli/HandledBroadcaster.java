@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.json.ConsumerJson;

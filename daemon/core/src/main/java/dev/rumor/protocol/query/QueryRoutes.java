@@ -83,7 +83,8 @@ final class QueryRoutes {
 
     private static boolean isAboutConsumers(Query query) {
         return query.topic() == Question.Topic.HANDLING.ordinal()
-                || query.topic() == Question.Topic.CONSUMERS.ordinal();
+                || query.topic() == Question.Topic.CONSUMERS.ordinal()
+                || query.topic() == Question.Topic.JOBS.ordinal();
     }
 
     private void expire() {

@@ -36,7 +36,8 @@ class QueryRoutesTest {
     void questionsAboutConsumersDoNotDisplaceOthers() {
         QueryRoutes routes = new QueryRoutes(List::of, (_, _) -> {}, () -> 0);
         for (int id = 0; id <= QueryRoutes.MAX_CONSUMER_QUERIES; id++) {
-            Question.Topic topic = id % 2 == 0 ? Question.Topic.HANDLING : Question.Topic.CONSUMERS;
+            Question.Topic topic = List.of(Question.Topic.HANDLING, Question.Topic.CONSUMERS, Question.Topic.JOBS)
+                    .get(id % 3);
             assertThat(routes.accept(1, new Query(id, 0, topic.ordinal(), EMPTY)))
                     .isEqualTo(id < QueryRoutes.MAX_CONSUMER_QUERIES);
         }

@@ -6,6 +6,7 @@ import dev.rumor.client.protocol.JobMapper;
 import dev.rumor.proto.client.v2.JobsReply;
 import dev.rumor.proto.peer.v2.JobsQuery;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
@@ -25,7 +26,13 @@ public final class JobCodec {
     /// The number of jobs that a node remembers.
     public static final int MAX_JOBS = 256;
 
+    /// The origins that fit into one question.
+    public static final int MAX_ORIGINS = 20_000;
+
     private static final int MAX_ITEMS = 65_536;
+
+    /// With texts of this length, all jobs fit into one answer.
+    private static final int SHORT_CHARACTERS = 80;
 
     private static final FieldLimits LIMITS = new FieldLimits(JobsQuery.getDescriptor())
             .with(JobsQuery.getDescriptor(), JobsQuery.HOSTS_FIELD_NUMBER, ConsumerCodec.MAX_HOSTS)
@@ -77,13 +84,29 @@ public final class JobCodec {
 
     /// @param answers by the id of the job
     public static byte[] encodeAnswers(Map<Long, Answer> answers) {
+        JobsReply.Builder reply = toProtobuf(answers);
+        if (reply.build().getSerializedSize() > Message.QueryAnswer.MAX_BYTES) {
+            reply.getJobsBuilderList().forEach(JobCodec::shorten);
+        }
+        return reply.build().toByteArray();
+    }
+
+    private static void shorten(JobsReply.Job.Builder job) {
+        job.setDescription(MalformedException.printable(job.getDescription(), SHORT_CHARACTERS));
+        if (job.hasInstalled()) {
+            JobsReply.Change.Builder change = job.getInstalledBuilder();
+            change.setMessage(MalformedException.printable(change.getMessage(), SHORT_CHARACTERS));
+        }
+    }
+
+    private static JobsReply.Builder toProtobuf(Map<Long, Answer> answers) {
         JobsReply.Builder reply = JobsReply.newBuilder();
         answers.forEach((id, each) -> {
             JobsReply.Job.Builder job =
                     reply.addJobsBuilder().setId(id).setState(each.state()).setDescription(each.description());
             each.installed().map(JobMapper::toProtobuf).ifPresent(job::setInstalled);
         });
-        return reply.build().toByteArray();
+        return reply;
     }
 
     public static Optional<Map<Long, Answer>> decodeAnswers(byte[] content) {

@@ -260,7 +260,8 @@ class ClientCodecTest {
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
                                 + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
-                                + " scope, access, acknowledge, handling, consumers and remove_consumer",
+                                + " scope, access, acknowledge, handling, consumers, remove_consumer, jobs,"
+                                + " await_jobs and retain_jobs",
                         0)));
     }
 

@@ -22,6 +22,7 @@ import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
+import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
@@ -175,7 +176,19 @@ class ReplyTest {
                 result(101, ConsumerOperations.ACKNOWLEDGE, true),
                 result(102, ConsumerOperations.HANDLING, handling),
                 result(103, ConsumerOperations.LIST, List.of(status)),
-                result(104, ConsumerOperations.REMOVE, List.of("db")));
+                result(104, ConsumerOperations.REMOVE, List.of("db")),
+                result(
+                        105,
+                        JobOperations.LIST,
+                        List.of(new JobStatus(
+                                "db",
+                                "nginx",
+                                "/etc/nginx",
+                                ConsumerStatus.State.RUNNING,
+                                "running",
+                                Optional.of(new JobStatus.Change(ID, TIME, "4f2a9c1", true))))),
+                result(106, JobOperations.AWAIT, handling.consumers()),
+                result(107, JobOperations.RETAIN, true));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.ClientSide;
+import dev.rumor.client.JobFiles;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
@@ -121,6 +122,7 @@ public final class RequestRoundTrip {
             case ConsumerOperations.Acks acks ->
                 request.setAcknowledge(
                         ClientSide.encode(acks.consumer(), acks.connection(), acks.batch(), acks.awaitsSave()));
+            case JobFiles files -> request.setRetainJobs(ClientSide.encode(files));
             case RolloutCall call -> request.setRollout(ClientSide.encode(call));
             default -> throw new AssertionError("add a case for " + arguments.getClass());
         }

@@ -1,12 +1,11 @@
-// The consumers of all members, or of the host in the URL.
+// The jobs and consumers of all members, or of the host in the URL.
 import { useAccess } from "./access.js";
 import { call, url } from "./api.js";
-import { number, plural } from "./format.js";
+import { number } from "./format.js";
 import { usePoll } from "./hooks.js";
+import { Jobs, POLL, byName, byUrgency, isUnknown, summary, toneOf } from "./jobs.js";
 import { Age, Card, Foreign, Listing, Pending, Problem, html, link } from "./widgets.js";
 
-// Each question goes to all members that have a consumer.
-const POLL = { every: 10_000, isCostly: true };
 const COLUMNS = ["Host", "Name", "Topics", "State", "Lag", "Last failure"];
 
 // A member of an earlier release prevents questions to the others, but this node still knows its own consumers.
@@ -19,12 +18,7 @@ async function readConsumers(host) {
   }
 }
 
-const isUnknown = consumer => consumer.state === "unknown";
-const byName = new Intl.Collator("en", { numeric: true }).compare;
-const problemsFirst = (a, b) =>
-  b.needs_attention - a.needs_attention || isUnknown(b) - isUnknown(a) || byName(a.host, b.host) || byName(a.name, b.name);
-
-const toneOf = consumer => consumer.needs_attention ? "bad" : { unknown: "warm", running: "good" }[consumer.state] ?? "soft";
+const problemsFirst = (a, b) => byUrgency(a, b) || byName(a.host, b.host) || byName(a.name, b.name);
 
 const Failure = ({ of }) => html`<${Foreign} text=${of.reason || "no reason"} /><p class="soft small"><${Age} time=${of.time} /></p>`;
 
@@ -41,28 +35,20 @@ const row = consumer => html`
 
 const words = consumer => [consumer.host, consumer.name, consumer.description, consumer.last_failure?.reason, ...consumer.topics];
 
-function summary(consumers) {
-  const problems = consumers.filter(each => each.needs_attention).length, unknown = consumers.filter(isUnknown).length;
-  return [
-    plural(consumers.length, "consumer"),
-    problems && `${number.format(problems)} ${problems === 1 ? "needs" : "need"} attention`,
-    unknown && `${number.format(unknown)} unknown`,
-  ].filter(Boolean).join(", ");
-}
-
 export function Consumers({ query: { host } }) {
   const { secured, isAdmin } = useAccess();
   const result = usePoll(() => readConsumers(host), [host], POLL), refusal = result.data?.refusal;
   const consumers = result.data?.consumers?.toSorted(problemsFirst);
   const title = host ? `Consumers of ${host}` : refusal ? "Consumers of this node" : "Consumers";
   const aside = html`
-    <p>${consumers && summary(consumers)} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
+    <p>${consumers && summary(consumers, "consumer")} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
       ${" "}<button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
   return html`
+    <${Jobs} host=${host} />
     <${Card} id="consumers" title=${title} aside=${aside}>
       <${Pending} of=${result} />
       <${Problem} error=${refusal}><br />The consumers of other members are unknown.<//>
       ${consumers && html`<${Listing} items=${consumers} noun="consumer" columns=${COLUMNS} words=${words} row=${row} />`}
-      ${secured && !isAdmin && html`<p class="soft small">Your token can hide consumers.</p>`}
+      ${secured && !isAdmin && html`<p class="soft small">Your token can hide jobs and consumers.</p>`}
     <//>`;
 }

@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.wire.entries.JobEntry;

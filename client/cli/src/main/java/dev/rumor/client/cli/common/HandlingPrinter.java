@@ -1,20 +1,18 @@
-package dev.rumor.client.cli;
+package dev.rumor.client.cli.common;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
-import dev.rumor.client.cli.common.Output;
-import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.Quantity;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Prints the results of the consumers for one record, or those of the jobs for one change.
 @NullMarked
-final class HandlingPrinter {
+public final class HandlingPrinter {
 
     private HandlingPrinter() {}
 
-    static void print(List<ConsumerResult> results, Output out) {
+    public static void print(List<ConsumerResult> results, Output out) {
         out.println("handled on " + Quantity.number(Handling.handledHosts(results)) + " of "
                 + Quantity.number(Handling.hosts(results)) + " hosts");
         Table unhandled = new Table();

@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;

@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobReport;

@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.JobReport;
@@ -13,14 +13,16 @@ import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.Snapshot;
 import dev.rumor.usage.ShortText;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.records.CursorCodec;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Compares the cursors of jobs with the keys of this node at one moment. Any thread can use it.
@@ -59,12 +61,19 @@ record JobKeys(ShownKeys shown, String cluster) {
     }
 
     /// The last record of each origin that has changed one of these keys. All members have the records of an origin
-    /// that the map has forgotten, and no cursor names it.
+    /// that the map has forgotten, and no cursor names it. The limit keeps the origins with the newest changes.
     Map<Origin, Long> lastWrites(List<String> prefixes) {
-        Map<Origin, Long> last = new HashMap<>();
-        entries(prefixes).map(KeyEntry::id).forEach(id -> last.merge(id.origin(), id.number(), Math::max));
-        last.entrySet().removeIf(each -> !has(Map.ofEntries(each)));
-        return last;
+        Map<Origin, KeyEntry> last = entries(prefixes)
+                .collect(Collectors.toMap(
+                        KeyEntry::writer,
+                        each -> each,
+                        BinaryOperator.maxBy(
+                                Comparator.comparingLong(each -> each.id().number()))));
+        return last.values().stream()
+                .filter(each -> has(Map.of(each.writer(), each.id().number())))
+                .sorted(Comparator.comparingLong(KeyEntry::timestamp).reversed())
+                .limit(JobCodec.MAX_ORIGINS)
+                .collect(Collectors.toMap(KeyEntry::writer, each -> each.id().number()));
     }
 
     /// A job knows its newest value. Only the map knows the message, and the deletions before the start of the job.

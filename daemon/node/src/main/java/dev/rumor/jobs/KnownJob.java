@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.JobEntry;

@@ -1,10 +1,11 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus.State;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec.Answer;
@@ -103,7 +104,8 @@ final class LocalJob {
         if (!refusal.isEmpty()) {
             return "stopped: the node has ended its watch: " + refusal;
         }
-        return hasRun ? "stopped for " + LocalConsumer.roughly(since(stoppedNanos)) : "stopped";
+        Duration time = Duration.ofSeconds(Math.max(1, since(stoppedNanos).toSeconds()));
+        return hasRun ? "stopped for " + Quantity.format(time) : "stopped";
     }
 
     Answer status() {

@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.host.watch.KeyWatchers;

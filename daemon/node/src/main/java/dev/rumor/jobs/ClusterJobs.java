@@ -1,4 +1,4 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerMessages;
@@ -7,6 +7,8 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.shared.ReaderText;
+import dev.rumor.consumers.ClusterConsumers;
+import dev.rumor.consumers.MemberList;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.host.watch.SerialExecutor;

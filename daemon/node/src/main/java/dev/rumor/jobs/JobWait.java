@@ -1,7 +1,8 @@
-package dev.rumor.consumers;
+package dev.rumor.jobs;
 
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.consumers.MemberList;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.questions.JobCodec.Answer;

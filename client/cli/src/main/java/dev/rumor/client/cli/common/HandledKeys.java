@@ -1,13 +1,9 @@
-package dev.rumor.client.cli;
+package dev.rumor.client.cli.common;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.Output;
-import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.ConsumerJson;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,7 +21,7 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
         return await(within -> client.awaitJobs(keys, within));
     }
 
-    int awaitPrefix(RumorClient client, String prefix) {
+    public int awaitPrefix(RumorClient client, String prefix) {
         return await(within -> client.awaitJobsOfPrefix(prefix, within));
     }
 

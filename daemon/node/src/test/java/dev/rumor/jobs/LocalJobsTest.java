@@ -1,0 +1,196 @@
+package dev.rumor.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.JobConnection;
+import dev.rumor.api.JobWatch;
+import dev.rumor.client.Finding;
+import dev.rumor.client.JobFiles;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.JobReport.Result;
+import dev.rumor.client.JobStatus;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.security.Rights;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.questions.JobCodec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
+
+/// The jobs of one node, with a clock of their own.
+class LocalJobsTest {
+
+    private static final Result APPLIED = new Result("cursor", "", Optional.empty(), false);
+    private static final Rights PROXY = rights("proxy", "get web/");
+
+    private final AtomicLong clock = new AtomicLong();
+    private final LocalJobs jobs = new LocalJobs("n1", clock::get, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
+
+    @BeforeEach
+    void load() {
+        jobs.load(List.of(), () -> null);
+    }
+
+    private static Rights rights(String name, String rules) {
+        return new Rights(name, Rights.parseRules(List.of(rules.split(" "))));
+    }
+
+    private static JobReport report(String name, Result result) {
+        return new JobReport("/jobs/" + name + ".toml", "/etc/" + name, List.of("web/"), List.of(), result);
+    }
+
+    private JobConnection connect(String name, Rights rights, JobReport report) {
+        JobConnection connection = jobs.connect(name, () -> rights);
+        connection.report(report, "");
+        return connection;
+    }
+
+    private JobConnection run(String name, Rights rights) {
+        JobConnection connection = connect(name, rights, report(name, APPLIED));
+        connection.watching();
+        return connection;
+    }
+
+    private void pass(int seconds) {
+        clock.addAndGet(Duration.ofSeconds(seconds).toNanos());
+    }
+
+    private List<String> states() {
+        return jobs.map(job -> job.status().description()).values().stream()
+                .sorted()
+                .toList();
+    }
+
+    private List<String> names() {
+        return jobs.entries().values().stream().map(JobEntry::name).sorted().toList();
+    }
+
+    @Test
+    void aStoppedJobHasAFindingThatNamesItsRemoval() {
+        run("ada's web", PROXY).close("");
+        assertThat(jobs.stopped()).containsExactly(new JobWatch("ada's web", List.of("web/"), true));
+        assertThat(jobs.findings()).isEmpty();
+
+        pass(7_200);
+        assertThat(jobs.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.message()).isEqualTo("the job ada's web: stopped for 2 h");
+            assertThat(finding.remedy()).endsWith("rumor consumers remove 'job:ada'\\''s web' --host n1");
+        });
+    }
+
+    @Test
+    void aJobThatCrashesAtEachStartRemainsStopped() {
+        run("web", PROXY).close("");
+        for (int k = 0; k < 4; k++) {
+            pass(3);
+            connect("web", PROXY, report("web", Result.NONE)).close("");
+        }
+        assertThat(jobs.findings()).extracting(Finding::message).containsExactly("the job web: stopped for 12 s");
+    }
+
+    @Test
+    void aRefusedJobHasAFindingAtOnce() {
+        run("web", PROXY).close("its credentials have changed");
+
+        assertThat(jobs.findings())
+                .extracting(Finding::message)
+                .singleElement()
+                .asString()
+                .endsWith("have changed");
+    }
+
+    @Test
+    void aJobThatIsSilentOrCannotRunIsNotRunning() {
+        JobConnection silent = run("web", PROXY);
+        pass(61);
+        assertThat(states()).containsExactly("stuck: silent for more than a minute");
+        silent.close("");
+
+        Result cannotRun = new Result("", "no tag", Optional.empty(), false);
+        connect("web", PROXY, new JobReport("/jobs/web.toml", "/etc/web", List.of(), List.of(), cannotRun));
+        assertThat(states()).containsExactly("failing: no tag");
+        assertThat(jobs.stopped()).containsExactly(new JobWatch("web", List.of("web/"), true));
+    }
+
+    @Test
+    void aNewTokenContinuesTheJobOnlyIfItMayGetTheKeys() {
+        run("web", PROXY).close("");
+        run("web", rights("renewed", "get web/")).close("");
+        assertThat(states()).containsExactly("stopped for 1 s");
+
+        run("web", rights("stranger", "get other/"));
+        assertThat(states()).containsExactly("running", "stopped for 1 s");
+    }
+
+    @Test
+    void aJobCountsOnlyForKeysThatItsClientMayGetOrHasGot() {
+        run("web", PROXY).close("");
+        run("web", rights("proxy", "get other/"));
+        run("part", rights("part", "get web/a/"));
+
+        assertThat(jobs.entries().values())
+                .extracting(JobEntry::prefixes)
+                .containsExactlyInAnyOrder(List.of("web/"), List.of("web/a/"));
+    }
+
+    @Test
+    void aStartRemovesOnlyTheStoppedJobsOfItsClientAndItsPath() {
+        List.of("kept", "invalid", "moved", "gone")
+                .forEach(name -> run(name, PROXY).close(""));
+        run("foreign", rights("other", "get web/")).close("");
+        connect("elsewhere", PROXY, new JobReport("/jobs/sub/a.toml", "/a", List.of(), List.of(), APPLIED))
+                .close("");
+        JobConnection running = run("running", PROXY);
+        JobFiles files = new JobFiles(
+                "/jobs",
+                List.of(
+                        new JobFiles.Definition("/jobs/kept.toml", Optional.of("/etc/kept"), false),
+                        new JobFiles.Definition("/jobs/invalid.toml", Optional.empty(), false),
+                        new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)));
+
+        assertThat(jobs.retain("proxy", files).join()).isFalse();
+        assertThat(names()).containsExactly("elsewhere", "foreign", "invalid", "kept", "running");
+        running.close("");
+        assertThat(jobs.retain("proxy", files).join()).isTrue();
+        assertThat(names()).doesNotContain("running");
+    }
+
+    @Test
+    void aJobOfRelease05IsUnknownAndEndsWithItsProcess() {
+        JobConnection old = connect("web", PROXY, new JobReport("", "", List.of("web/"), List.of(), Result.NONE));
+        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("unknown");
+
+        old.close("");
+        pass(10);
+        assertThat(jobs.findings()).isEmpty();
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void tooManyJobsHaveAFindingAndTheOthersFitIntoOneAnswer() {
+        Result failed = new Result("cursor", "😀".repeat(1_000), Optional.empty(), false);
+        for (int k = 0; k <= JobCodec.MAX_JOBS; k++) {
+            connect("j" + k, PROXY, report("j" + k, failed));
+        }
+        var change = new JobStatus.Change(
+                new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
+        byte[] answer = JobCodec.encodeAnswers(jobs.map(job -> {
+            job.setInstalled(Optional.of(change));
+            return job.status();
+        }));
+
+        assertThat(jobs.findings())
+                .extracting(Finding::message)
+                .singleElement()
+                .asString()
+                .contains("at most 256");
+        assertThat(answer.length).isLessThan(Message.QueryAnswer.MAX_BYTES);
+        assertThat(JobCodec.decodeAnswers(answer).orElseThrow()).hasSize(JobCodec.MAX_JOBS);
+    }
+}
