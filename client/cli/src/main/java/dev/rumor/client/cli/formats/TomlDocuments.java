@@ -38,16 +38,19 @@ final class TomlDocuments {
                     .replaceAll(", from `[^`]*`", "")
                     .replace("Unknown token", "unexpected text; a string needs quotes");
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw InputKey.error(
-                    line, "invalid TOML: " + pastedCharacter(text, line).orElse(InputKey.shorten(problem)));
+            throw InputKey.error(line, "invalid TOML: " + pastedText(text, line).orElse(InputKey.shorten(problem)));
         }
     }
 
     /// Strings and comments may contain any character.
-    private static Optional<String> pastedCharacter(String text, int line) {
+    private static Optional<String> pastedText(String text, int line) {
         String syntax =
                 STRING_OR_COMMENT.matcher(text).replaceAll(each -> each.group().replaceAll("[^\n]+", "x"));
-        return syntax.lines().skip(Math.max(0, line - 1)).findFirst().flatMap(PastedText::problem);
+        return syntax.lines()
+                .skip(Math.max(0, line - 1))
+                .findFirst()
+                .flatMap(each ->
+                        each.startsWith("```") ? Optional.of("delete the ``` of Markdown") : PastedText.problem(each));
     }
 
     private static DocumentNode convert(JsonNode node, int depth) {

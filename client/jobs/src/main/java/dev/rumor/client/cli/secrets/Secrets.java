@@ -135,12 +135,12 @@ public final class Secrets {
         String keys = privateKeys(keyFile);
         if (Stream.of(keyFile.split("\r?\n"))
                 .allMatch(line -> line.isEmpty()
-                        || line.startsWith("#")
+                        || (line.startsWith("#") && !line.contains("\r"))
                         || PRIVATE_KEY.matcher(line).matches())) {
             return DecryptionProcess.run(
                     List.of("age", "-d", "-i", identity.toString()), Map.of(), ciphertext, TIMEOUT);
         }
-        // age refuses an identity with a byte order mark or spaces. The cleaned keys need the only pipe.
+        // age refuses an identity with a byte order mark, spaces or a lone CR. The cleaned keys need the only pipe.
         Path copy = Files.createTempFile("rumor", ".age");
         try {
             Files.write(copy, ciphertext);

@@ -20,12 +20,13 @@ class PastedJobTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             pause\u00A0= "1s"         | U+00A0 (no-break space) must be a plain space
-            `\u2003pause = "1s"`      | U+2003 (em space) must be a plain space
+            ~\u2003pause = "1s"~      | U+2003 (em space) must be a plain space
             pause = "1s"\u200B        | U+200B (zero width space) is invisible; delete it
             pause = \u201C1s\u201D    | U+201C (left double quotation mark) must be a plain quote
             pause = "1\u200Bs"        | U+200B (zero width space) is invisible; delete it
+            ```toml                   | delete the ``` of Markdown
             pause = soon # a\u00A0day | a string needs quotes
             pause = ["\u00A0", soon]  | a string needs quotes
             """)

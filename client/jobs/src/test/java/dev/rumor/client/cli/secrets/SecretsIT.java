@@ -207,8 +207,14 @@ class SecretsIT {
                 .hasMessageContaining("damaged");
 
         Path identity = directory.resolve("own");
-        Files.writeString(identity, "\uFEFF" + Files.readString(identity).replace("\n", " \r\n"));
-        assertThat(secrets.decrypt("a", value)).isEqualTo(plain);
+        String keys = Files.readString(identity);
+        for (byte[] saved : List.of(
+                ("\uFEFF" + keys.replace("\n", " \r\n")).getBytes(UTF_8),
+                ("\uFEFF" + keys).getBytes(UTF_8),
+                keys.replace('\n', '\r').getBytes(UTF_8))) {
+            Files.write(identity, saved);
+            assertThat(secrets.decrypt("a", value)).isEqualTo(plain);
+        }
     }
 
     @ParameterizedTest
