@@ -82,8 +82,8 @@ final class Renderer {
             throw new StepFailure(StepFailure.describe(e));
         } catch (OutOfMemoryError e) {
             // The limits of a template can exceed a small heap. Its values are garbage now, so the job can continue.
-            throw new StepFailure("the files and the values of their templates do not fit into the heap of "
-                    + Quantity.bytes(Runtime.getRuntime().maxMemory()) + "; raise it with -Xmx in RUMOR_JAVA_OPTS");
+            throw new StepFailure("the values of a template do not fit into the heap of "
+                    + Quantity.bytes(Runtime.getRuntime().maxMemory()) + "; raise -Xmx in RUMOR_JAVA_OPTS");
         }
     }
 
@@ -138,10 +138,17 @@ final class Renderer {
     private Rendered renderAll(JobData data, SortedMap<String, byte[]> selected) throws StepFailure {
         SortedMap<String, byte[]> files = new TreeMap<>();
         Map<String, byte[]> withRevision = new TreeMap<>();
+        long bytes = 0;
         for (Map.Entry<String, byte[]> each : selected.entrySet()) {
             String name = each.getKey();
             View view = new View(data, NO_REVISION);
-            files.put(path(name), isTemplate(name) ? view.render(name, each.getValue()) : each.getValue());
+            byte[] content = isTemplate(name) ? view.render(name, each.getValue()) : each.getValue();
+            bytes += content.length;
+            if (bytes > Templates.MAX_FILE_BYTES) {
+                throw new StepFailure("the files exceed the limit of " + Quantity.bytes(Templates.MAX_FILE_BYTES)
+                        + Templates.HEAP_ADVICE);
+            }
+            files.put(path(name), content);
             if (view.hasReadRevision) {
                 withRevision.put(name, each.getValue());
             }

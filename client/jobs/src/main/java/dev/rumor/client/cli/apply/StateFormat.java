@@ -3,13 +3,13 @@ package dev.rumor.client.cli.apply;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.watch.FileWrites;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,20 +36,21 @@ final class StateFormat {
     }
 
     static final class Encoder {
-        private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        /// A growing buffer would need several copies of a large file.
+        private final List<byte[]> parts = new ArrayList<>();
 
         Encoder() {
             number(VERSION);
         }
 
         Encoder number(int value) {
-            out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
+            parts.add(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
             return this;
         }
 
         Encoder bytes(byte[] value) {
             number(value.length);
-            out.writeBytes(value);
+            parts.add(value);
             return this;
         }
 
@@ -89,8 +90,11 @@ final class StateFormat {
         }
 
         void save(Path file) throws IOException {
-            number(checksum(out.toByteArray(), out.size()));
-            FileWrites.replacePrivately(file, out.toByteArray());
+            int size = parts.stream().mapToInt(part -> part.length).sum();
+            ByteBuffer out = ByteBuffer.allocate(size + Integer.BYTES);
+            parts.forEach(out::put);
+            FileWrites.replacePrivately(
+                    file, out.putInt(checksum(out.array(), size)).array());
         }
     }
 

@@ -25,10 +25,10 @@ final class DecryptionProcess {
     private static final int MAX_ERROR_BYTES = 64 << 10;
 
     /// The words of sops and age for a bad file. Other errors can come from a wrapper, a sandbox or a signal.
-    private static final Pattern DAMAGE = Pattern.compile(
-            "Error decrypting tree|MAC mismatch|decrypt (original )?(MAC|mac)"
-                    + "|[uU]nmarshal|parsing time|yaml: |metadata|invalid dotenv"
-                    + "|failed to read (header|nonce)|header MAC|chunk|invalid armor|trailing data|error: unexpected EOF");
+    private static final Pattern DAMAGE =
+            Pattern.compile("Error decrypting tree|MAC mismatch|decrypt (original )?(MAC|mac)"
+                    + "|[uU]nmarshal|parsing time|yaml: |metadata|invalid dotenv|error: unexpected EOF"
+                    + "|failed to read (header|nonce)|header MAC|chunk|invalid armor|trailing data");
 
     private DecryptionProcess() {}
 

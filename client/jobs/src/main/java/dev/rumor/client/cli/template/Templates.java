@@ -10,6 +10,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Templates {
 
+    /// For all files of a job together. The job needs several copies to install them, and to return to the previous
+    /// ones. If the heap fills up in these steps, it can neither finish the change nor report the failure.
+    public static final long MAX_FILE_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    public static final String HEAP_ADVICE = ", an eighth of the heap; raise -Xmx in RUMOR_JAVA_OPTS";
+
     private static final int MAX_CACHED_BYTES = 1 << 20;
 
     private final Map<ByteBuffer, Template> compiled = new HashMap<>();

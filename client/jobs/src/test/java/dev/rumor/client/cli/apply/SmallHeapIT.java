@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,42 +13,48 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("jobs")
 class SmallHeapIT {
 
-    /// Prints the failure and the file after each template.
     static final class Program extends JobScenario {
         public static void main(String[] arguments) throws IOException {
             Program job = new Program();
             job.home = Path.of(arguments[0]);
             job.startWithTemplate();
-            job.set("base/large", "x".repeat(100_000));
-            for (String template : List.of(arguments).subList(1, arguments.length)) {
-                job.set("base/f.peb", template);
-                System.out.println(job.update() + " | " + Files.readString(job.file("f")));
-            }
+            job.set("base/large", "x".repeat(10_000));
+            job.failsWithAReason();
             job.stop();
+        }
+
+        private static String repeat(long count) {
+            return "{% for i in range(" + count + ") %}{{ key('large') }}{% endfor %}";
+        }
+
+        private void failsWithAReason() throws IOException {
+            set("base/f.peb", repeat(9_999));
+            assertThat(update()).contains("f.peb, line 1: the output exceeds", "an eighth of the heap");
+            set("base/f.peb", "{% set s = '€' %}{% for i in range(99) %}{% set s = s ~ s %}{% endfor %}");
+            assertThat(update()).contains("do not fit into the heap");
+            set("base/f.peb", repeat(500));
+            set("base/g.peb", repeat(500));
+            assertThat(update()).contains("the files exceed the limit");
+            assertThat(file("f")).hasContent("1 a");
+            set("base/g.peb", null);
         }
     }
 
     @Test
-    void aTemplateThatNeedsTooMuchMemoryFailsWithAReason(@TempDir Path home) throws Exception {
+    void filesAreEitherInstalledOrRefusedWithAReason(@TempDir Path home) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
+                        "-Xmx64m",
+                        "--enable-native-access=ALL-UNNAMED",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Program.class.getName(),
-                        home.toString(),
-                        "{% for i in range(999) %}{{ key('large') }}{% endfor %}",
-                        "{% set s = key('large') %}{% for i in range(99) %}{% set s = s ~ s %}{% endfor %}",
-                        "fixed")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        home.toString())
+                .redirectErrorStream(true)
                 .start();
-        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).lines())
-                .satisfiesExactly(
-                        line -> assertThat(line).matches("f.peb, line 1: the output .* half of the heap \\| 1 a"),
-                        line -> assertThat(line).matches(".* do not fit into the heap .* \\| 1 a"),
-                        line -> assertThat(line).isEqualTo(" | fixed"));
-        assertThat(process.waitFor()).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 }

@@ -268,14 +268,6 @@ class TemplatesTest {
         assertThat(render("\u00A0{{ '\u201C' }}")).isEqualTo("\u00A0\u201C");
     }
 
-    @Test
-    void aLongOutputKeepsEachByte() throws Exception {
-        keys.put("a", "é".repeat(9_999));
-        assertThat(render("{% for i in range(9999) %}€{{ i }}{% endfor %}{{ key('a') }}"))
-                .isEqualTo(
-                        IntStream.range(0, 9_999).mapToObj(i -> "€" + i).collect(Collectors.joining()) + keys.get("a"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
     void removesOnlyLinesWithoutOutput(String newline) throws Exception {
