@@ -35,7 +35,8 @@ final class ExampleTerminals implements AutoCloseable {
     private static final int NODES = 5;
 
     private static final Pattern KEEPS_RUNNING = Pattern.compile(
-            "\\./rumor (cluster|daemon|watch|tail(?!.* --limit)).*|curl .*-N.*|(python3 (web|purge)|node shop).*",
+            "\\./rumor (cluster|daemon|watch|apply(?!.* --(once|dry-run))|tail(?!.* --limit)).*"
+                    + "|curl .*-N.*|(python3 (web|purge)|node shop).*",
             Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");

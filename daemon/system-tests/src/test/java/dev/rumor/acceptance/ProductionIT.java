@@ -125,9 +125,9 @@ class ProductionIT {
 
     private void theFeatureFlagsArrive() {
         run("ops", "rumor import flags --prefix flags/");
-        Program watcher = start("n4", "rumor watch flags/ --write live --exec 'node shop.mjs --check' --node 10.0.0.1");
-        awaitOutput(watcher, "the flags work");
-        watcher.stop();
+        Program job = start("n4", "rumor apply flags.toml --node 10.0.0.1");
+        awaitOutput(job, "the flags work");
+        job.stop();
     }
 
     /// Only the checks of the new cluster get several attempts. A change of access must hold when its command ends.

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with `rumor watch
-/// --service`.
+/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with the job of
+/// this page, and with `rumor watch --service`.
 @Tag("discovery")
 class ServiceDiscoveryIT {
 
@@ -35,7 +35,6 @@ class ServiceDiscoveryIT {
             + " --exec 'nginx -t && nginx -s reload'";
 
     private static final String SERVER = """
-        upstream web { include web/instances; }
         server {
             listen 127.0.0.1:%d;
             location / { proxy_pass http://web; }
@@ -76,19 +75,44 @@ class ServiceDiscoveryIT {
     }
 
     @Test
-    void nginxSendsRequestsToTheWebServersThatAreUp() throws Exception {
-        DaemonProcess web = daemon("web", ports.get(0), List.of());
-        DaemonProcess proxy = daemon("proxy", ports.get(1), List.of(ports.get(0)));
-        Backend first = startWebServer(web, "first");
-        Backend second = startWebServer(proxy, "second");
-        Program nginx = start(proxy, "exec nginx");
+    void theJobOfTheGuideFollowsTheInstances() throws Exception {
+        DaemonProcess proxy = daemon("proxy", ports.get(1), List.of());
+        Backend server = startWebServer(proxy, "first");
+        startNginx(proxy);
+        DocumentationIT.saveFiles(PAGE, home);
+        Path job = home.resolve("web.toml");
+        Files.writeString(job, Files.readString(job).replace("/etc/nginx/", ""));
+        Files.writeString(home.resolve("conf.d/proxy.conf"), SERVER.formatted(ports.get(2)));
+
+        start(proxy, "exec rumor apply web.toml");
+        await("response").ignoreExceptions().until(() -> request().equals("first"));
+        server.close();
+        await("removal")
+                .untilAsserted(() ->
+                        assertThat(home.resolve("conf.d/web.conf")).content().contains(" down;"));
+        assertThat(start(proxy, "nginx -t").exitCode()).isZero();
+    }
+
+    private void startNginx(DaemonProcess host) {
+        Program nginx = start(host, "exec nginx");
         running.add(() -> {
             nginx.signal("TERM"); // also ends its workers
             nginx.exitCode();
         });
         await("nginx").until(() -> Files.exists(home.resolve("nginx.pid")));
+    }
 
-        Files.writeString(home.resolve("conf.d/proxy.conf"), SERVER.formatted(ports.get(2)));
+    @Test
+    void nginxSendsRequestsToTheWebServersThatAreUp() throws Exception {
+        DaemonProcess web = daemon("web", ports.get(0), List.of());
+        DaemonProcess proxy = daemon("proxy", ports.get(1), List.of(ports.get(0)));
+        Backend first = startWebServer(web, "first");
+        Backend second = startWebServer(proxy, "second");
+        startNginx(proxy);
+
+        Files.writeString(
+                home.resolve("conf.d/proxy.conf"),
+                "upstream web { include web/instances; }\n" + SERVER.formatted(ports.get(2)));
         Program watch = start(proxy, WATCH);
         await("first response").ignoreExceptions().until(() -> request().equals("first"));
         await("second response").ignoreExceptions().until(() -> request().equals("second"));
