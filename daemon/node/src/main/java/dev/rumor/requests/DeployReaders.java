@@ -24,7 +24,8 @@ record DeployReaders(Session session) {
 
     CompletableFuture<NodeException> refusal(UntestableKeyException problem) {
         if (problem.hasOnlyStoppedJobs()) {
-            return CompletableFuture.completedFuture(new NodeException(ErrorCode.INVALID, String.valueOf(problem.getMessage())));
+            return CompletableFuture.completedFuture(
+                    new NodeException(ErrorCode.INVALID, String.valueOf(problem.getMessage())));
         }
         return usage(problem.key())
                 .thenApply(usage ->

@@ -1,6 +1,5 @@
 package dev.rumor.rollouts;
 
-import java.util.function.Predicate;
 import dev.rumor.api.Batches;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
@@ -37,8 +36,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +115,7 @@ public final class CommandGates {
     }
 
     /// @param isSoaking a watcher may end after the member has become healthy
-    synchronized List<Gate> gates(
-            List<String> keys, long mark, BooleanSupplier isSoaking) {
+    synchronized List<Gate> gates(List<String> keys, long mark, BooleanSupplier isSoaking) {
         List<Gate> gates = new ArrayList<>();
         for (Command each : commands) {
             List<String> covered = each.watched(keys);
@@ -217,7 +215,7 @@ public final class CommandGates {
 
         void replace(Command earlier) {
             failures.putAll(earlier.failures);
-            
+
             commands.remove(earlier);
         }
 
@@ -251,7 +249,11 @@ public final class CommandGates {
                 return Gate.command(name, Verdict.PENDING, "", keys);
             }
             Predicate<String> isNeeded = key -> scope.isEmpty() || needed(mark).contains(key);
-            return Gate.command(name, Verdict.PASSING, "", keys.stream().filter(isNeeded).toList())
+            return Gate.command(
+                            name,
+                            Verdict.PASSING,
+                            "",
+                            keys.stream().filter(isNeeded).toList())
                     .withUnneeded(keys.stream().filter(isNeeded.negate()).toList());
         }
 
@@ -299,7 +301,8 @@ public final class CommandGates {
         public void setScope(KeyScope newest) {
             change(() -> {
                 // A scope lists a manifest only until a new one has released the keys that the job was ignoring.
-                scope.ifPresent(old -> shown.keySet().forEach(mark -> needed(mark).addAll(old.manifests())));
+                scope.ifPresent(
+                        old -> shown.keySet().forEach(mark -> needed(mark).addAll(old.manifests())));
                 scope = scope.map(old -> newest);
             });
         }
@@ -308,7 +311,8 @@ public final class CommandGates {
         public void succeeded(String cursor) {
             change(() -> {
                 applied = marks(cursor);
-                shown.forEach((mark, values) -> scope.filter(any -> applied.contains(mark)).ifPresent(result -> noteResult(result, mark, values)));
+                shown.forEach((mark, values) -> scope.filter(any -> applied.contains(mark))
+                        .ifPresent(result -> noteResult(result, mark, values)));
                 reported = hash(cursor);
                 hasFailed = false;
                 // The stable values return within moments, and the operator has not seen the output yet.
@@ -322,7 +326,7 @@ public final class CommandGates {
                 Set<Long> marks = position(cursor).map(StagedValues::marksIn).orElse(Set.of());
                 String text = scope.isPresent() ? ShortText.first(reason, MAX_JOB_REASON_CHARACTERS) : shorten(reason);
                 marks.stream().filter(shown::containsKey).forEach(mark -> failures.putIfAbsent(mark, text));
-                
+
                 hasFailed = true;
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
                 lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), nanos.getAsLong()));

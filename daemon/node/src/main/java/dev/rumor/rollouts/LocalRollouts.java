@@ -13,7 +13,6 @@ import dev.rumor.services.catalog.PublishedCatalog;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
-
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
@@ -84,7 +83,8 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         CheckGates checks = new CheckGates(name, results, keys.map());
         OpenQuestions questions = new OpenQuestions(queries, loop);
         DeployTurns turns = new DeployTurns(queries, questions, keys, loop);
-        KeyUsers users = new KeyUsers(queries, localUsers, keys.watchers()::shown, questions, keys.rollouts()::supportsWaves);
+        KeyUsers users =
+                new KeyUsers(queries, localUsers, keys.watchers()::shown, questions, keys.rollouts()::supportsWaves);
         parts = new Parts(
                 keys.rollouts(),
                 services.catalog(),
@@ -172,7 +172,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
 
     @Override
     public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
-        
+
         Shown values = shown.get(rollout);
         CheckGates checks = parts().checks();
         Duration soak = values == null ? Duration.ZERO : values.soak();

@@ -43,7 +43,8 @@ final class ClientList {
     }
 
     /// An open read replaces the row of its client, and a command replaces its watcher.
-    List<Client> build(List<UsageTable.Row> rows, Collection<OpenRead> open, List<CommandUse> commands, List<CommandUse> stopped) {
+    List<Client> build(
+            List<UsageTable.Row> rows, Collection<OpenRead> open, List<CommandUse> commands, List<CommandUse> stopped) {
         Map<Interest, Boolean> waiting = new HashMap<>();
         open.forEach(read -> read.interests.get().stream()
                 .filter(this::matches)
@@ -72,7 +73,10 @@ final class ClientList {
     /// The last failure of a job says more than its stop.
     private void addStopped(CommandUse job, List<CommandUse> commands, List<Client> all) {
         String name = job.command().program();
-        if (commands.stream().noneMatch(each -> !each.isOpen() && each.scope().isPresent() && each.command().program().equals(name))) {
+        if (commands.stream()
+                .noneMatch(each -> !each.isOpen()
+                        && each.scope().isPresent()
+                        && each.command().program().equals(name))) {
             Optional<Client> last = readers.entrySet().stream()
                     .filter(each -> job.replaces(each.getKey()))
                     .map(Map.Entry::getValue)

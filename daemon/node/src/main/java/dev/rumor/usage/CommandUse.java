@@ -24,7 +24,8 @@ public record CommandUse(
     /// A member knows neither the client nor the rights of such a job.
     static CommandUse ofStoppedJob(JobWatch job) {
         var command = new KeyUsage.Command(job.name(), KeyUsage.CommandState.FAILED, "the job has stopped", "", false);
-        return new CommandUse("", job.prefixes(), Rights.ALL, false, false, command, Optional.of(KeyScope.all(job.prefixes())));
+        return new CommandUse(
+                "", job.prefixes(), Rights.ALL, false, false, command, Optional.of(KeyScope.all(job.prefixes())));
     }
 
     /// The keys that a watcher receives.
@@ -50,7 +51,8 @@ public record CommandUse(
 
     /// Whether this job counts instead of a read. An earlier run can have had another user or token.
     boolean replaces(Interest read) {
-        return scope.isPresent() && read.belongsToJob(command.program())
+        return scope.isPresent()
+                && read.belongsToJob(command.program())
                 && (read.client().equals(reader()) || rights.allows(Rights.Action.GET, read.key()));
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.usage;
 
-import java.util.stream.Stream;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
@@ -11,7 +10,6 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.map.StagedValues;
-
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
 import dev.rumor.wire.questions.ForgetCodec;
@@ -32,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /// The clients that use keys on this member. Any thread can use this class.
@@ -44,7 +43,7 @@ public final class LocalUsers {
 
     private final UsageTable table = new UsageTable(System::currentTimeMillis);
     private final Set<OpenRead> open = ConcurrentHashMap.newKeySet();
-    
+
     private final StagedReads staged;
     private final Supplier<List<CommandUse>> commands;
     private volatile Supplier<List<JobWatch>> stoppedJobs = List::of;
@@ -154,7 +153,8 @@ public final class LocalUsers {
     }
 
     private static void addJobs(Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, Use use) {
-        jobs.forEach(job -> job.watched(keys).forEach(key -> uses.merge(key, use, (other, own) -> other.isUser() ? other : own)));
+        jobs.forEach(job ->
+                job.watched(keys).forEach(key -> uses.merge(key, use, (other, own) -> other.isUser() ? other : own)));
     }
 
     /// See [dev.rumor.state.rollout.RolloutHost#hasStoppedJob].
@@ -175,7 +175,8 @@ public final class LocalUsers {
         Use unlisted = table.isComplete() ? Use.NONE : Use.UNKNOWN;
         keys.forEach(key -> uses.put(key, unlisted));
         List<CommandUse> jobs = jobs(current);
-        Predicate<Interest> counts = read -> Stream.concat(jobs.stream(), stopped.stream()).noneMatch(job -> job.replaces(read));
+        Predicate<Interest> counts =
+                read -> Stream.concat(jobs.stream(), stopped.stream()).noneMatch(job -> job.replaces(read));
         open.stream()
                 .flatMap(read -> read.interests.get().stream())
                 .distinct()

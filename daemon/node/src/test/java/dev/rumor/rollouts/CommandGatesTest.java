@@ -32,8 +32,7 @@ class CommandGatesTest {
     }
 
     private Stream<Verdict> verdicts(boolean isSoaking) {
-        return gates.gates(List.of("app/a"), MARK, () -> isSoaking).stream()
-                .map(RolloutHost.Gate::verdict);
+        return gates.gates(List.of("app/a"), MARK, () -> isSoaking).stream().map(RolloutHost.Gate::verdict);
     }
 
     @Test

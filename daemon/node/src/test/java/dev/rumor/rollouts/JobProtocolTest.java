@@ -141,8 +141,9 @@ class JobProtocolTest {
 
     private Rumor awaitVersion(Rumor joined, String version) {
         until(() -> nodes.all().stream()
-                .allMatch(each -> TestNodes.seesCompleteCluster(each, nodes.all().size())
-                        && each.versions().cluster().compareTo(version) >= 0));
+                .allMatch(
+                        each -> TestNodes.seesCompleteCluster(each, nodes.all().size())
+                                && each.versions().cluster().compareTo(version) >= 0));
         return joined;
     }
 
@@ -333,7 +334,11 @@ class JobProtocolTest {
     void inAnOlderClusterTheScopeChoosesTheHostsAndAPlannedKeyStaysCovered(boolean restarts) throws IOException {
         Rumor older = nodes.start("n2", Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.5"));
         Job first = run(awaitVersion(older, "0.5"), "port", "a/");
-        assertThat(client.planDeployment(plan("base/unread")).rollout().orElseThrow().roles()).isEmpty();
+        assertThat(client.planDeployment(plan("base/unread"))
+                        .rollout()
+                        .orElseThrow()
+                        .roles())
+                .isEmpty();
         Job second = run(node, "port", "b/");
         String id = deploy("a/port", "b/port");
         second.scope("other");

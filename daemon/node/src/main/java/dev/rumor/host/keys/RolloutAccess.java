@@ -1,6 +1,5 @@
 package dev.rumor.host.keys;
 
-import dev.rumor.state.rollout.Waves;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -15,6 +14,7 @@ import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.rollout.UntestableKeyException;
+import dev.rumor.state.rollout.Waves;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

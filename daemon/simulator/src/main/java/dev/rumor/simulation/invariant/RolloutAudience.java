@@ -1,7 +1,5 @@
 package dev.rumor.simulation.invariant;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.log.Origin;
@@ -13,8 +11,10 @@ import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.usage.Use;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,7 +44,10 @@ final class RolloutAudience {
                 .forEach(change -> usedKeys.add(change.key()));
         members.forEach(member -> commands.put(
                 member.member().origin(),
-                changes.stream().filter(change -> use(member, change) == Use.COMMAND).map(Draft::key).toList()));
+                changes.stream()
+                        .filter(change -> use(member, change) == Use.COMMAND)
+                        .map(Draft::key)
+                        .toList()));
         members.forEach(each -> add(each, gates.checks(each.member().name(), request.services())));
     }
 
@@ -58,7 +61,8 @@ final class RolloutAudience {
         Use use =
                 Collections.max(changes.stream().map(each -> use(member, each)).toList());
         boolean isUser = request.services().isEmpty() ? use.isUser() : checks.hasInstance() || use == Use.COMMAND;
-        boolean isAvailable = member.reachability() != Reachability.ABSENT && !checks.isInMaintenance() && use != Use.STOPPED;
+        boolean isAvailable =
+                member.reachability() != Reachability.ABSENT && !checks.isInMaintenance() && use != Use.STOPPED;
         boolean countsAll = usedKeys.isEmpty() && request.deployment() == null;
         if (countsAll || isAvailable && (isUser || usedKeys.isEmpty() && use == Use.UNKNOWN)) {
             counted.add(origin);

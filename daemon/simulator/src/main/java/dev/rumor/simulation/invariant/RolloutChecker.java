@@ -1,6 +1,5 @@
 package dev.rumor.simulation.invariant;
 
-import java.util.Collections;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
@@ -17,6 +16,7 @@ import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutRequest;
 import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -225,7 +225,8 @@ public final class RolloutChecker implements SimulationObserver {
                         .map(Exposure::member)
                         .filter(each -> rollout.stages.get(each) == stage && !departed.contains(each))
                         .filter(each -> rollout.audience.commandKeys(each).contains(key))
-                        .filter(each -> !rollout.unneeded.getOrDefault(each, List.of()).contains(key))
+                        .filter(each ->
+                                !rollout.unneeded.getOrDefault(each, List.of()).contains(key))
                         .toList();
                 int before = Collections.frequency(passed, stage) + rollout.tolerated;
                 Violation.unless(
@@ -263,8 +264,11 @@ public final class RolloutChecker implements SimulationObserver {
         if (!unneeded.isEmpty()) {
             rollout.unneeded.put(exposure.member, unneeded);
         }
-        boolean isUnaffected = !unneeded.isEmpty() && unneeded.containsAll(rollout.audience.commandKeys(exposure.member));
-        if ((isUnaffected || simulation.now() - exposure.since >= rollout.request.soak().toNanos())
+        boolean isUnaffected =
+                !unneeded.isEmpty() && unneeded.containsAll(rollout.audience.commandKeys(exposure.member));
+        if ((isUnaffected
+                        || simulation.now() - exposure.since
+                                >= rollout.request.soak().toNanos())
                 && evidence.hasWorked(host, rollout.id)) {
             rollout.healthy.add(exposure.member);
         }
@@ -309,7 +313,8 @@ public final class RolloutChecker implements SimulationObserver {
             Violation.unless(
                     deployment == null
                             || deployment.allowsUntested()
-                            || rollout.audience.usedKeys().stream().allMatch(key -> rollout.tested.contains(key) || isUnneeded(key, rollout)),
+                            || rollout.audience.usedKeys().stream()
+                                    .allMatch(key -> rollout.tested.contains(key) || isUnneeded(key, rollout)),
                     "%s becomes stable, but has tested only %s",
                     rollout.id,
                     rollout.tested);

@@ -7,8 +7,8 @@ import dev.rumor.simulation.SimulatedGates;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
-import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.invariant.RolloutChecker;
+import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.map.StagedValues;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
-/// Hosts with one job each, whose sources contain all keys of one deployment. Only the job knows which keys it needs.
+/// Hosts with one job each, whose sources contain all keys of a deployment. Only a job knows which keys it needs.
 /// The first host advances the deployment.
 public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, SimulationObserver {
 
@@ -84,10 +84,15 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
     public void deploy(Duration soak, String... changed) {
         keys = List.of(changed);
         Map<String, List<Use>> uses = new TreeMap<>();
-        simulation.hosts().forEach(host -> uses.put(
-                host.name(), Collections.nCopies(keys.size(), hasStoppedJob(host) ? Use.STOPPED : Use.COMMAND)));
+        simulation
+                .hosts()
+                .forEach(host -> uses.put(
+                        host.name(),
+                        Collections.nCopies(keys.size(), hasStoppedJob(host) ? Use.STOPPED : Use.COMMAND)));
         RolloutRequest request = new RolloutRequest(
-                keys.stream().map(key -> Draft.put(key, ("new " + key).getBytes(UTF_8))).toList(),
+                keys.stream()
+                        .map(key -> Draft.put(key, ("new " + key).getBytes(UTF_8)))
+                        .toList(),
                 List.of("1", "10%", "all"),
                 soak,
                 0,
@@ -164,7 +169,9 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
 
     @Override
     public List<String> unneededKeys(SimulatedHost host, String id) {
-        return keys.stream().filter(key -> hasWorked(host, id) && !needed(host).contains(key)).toList();
+        return keys.stream()
+                .filter(key -> hasWorked(host, id) && !needed(host).contains(key))
+                .toList();
     }
 
     // --- questions of the nodes
@@ -176,7 +183,8 @@ public final class JobFleet implements SimulatedGates, RolloutChecker.Evidence, 
         } else if (!hasWorked(host, rollout)) {
             return List.of(Gate.command("job", hasResult(host) ? Verdict.FAILING : Verdict.PENDING, "", keys));
         }
-        return List.of(Gate.command("job", Verdict.PASSING, "", needed(host)).withUnneeded(unneededKeys(host, rollout)));
+        return List.of(
+                Gate.command("job", Verdict.PASSING, "", needed(host)).withUnneeded(unneededKeys(host, rollout)));
     }
 
     @Override

@@ -39,7 +39,7 @@ record RolloutNote(
         GATE_FAILED,
         /// The member has no evidence against the values, so it does not undo a rollout that has completed.
         WITHDRAWN,
-        /// The member was in maintenance or its job had stopped when its stage began. It has never shown the values.
+        /// The member has never shown the values, because it was in maintenance or its job had stopped.
         EXCUSED
     }
 

@@ -12,14 +12,14 @@ import org.jspecify.annotations.NullMarked;
 
 /// Chooses the members that look for the first test of a key.
 ///
-/// Only a job that has rendered the values knows which of them it needs. While no member has needed a key, the next
-/// stage therefore begins in waves. A wave ends when its members have reported that they do not need the key, or when
-/// one of them has tested it. The waves stay within their stage, so the other keys skip no stage and no approval.
+/// Only a job that has rendered the values knows which of them it needs. While no member has needed a key, the
+/// next stage therefore begins in waves. A wave ends when its members have reported that they do not need the key,
+/// or when one of them has tested it. The waves stay within their stage, so other keys skip no stage or approval.
 @NullMarked
 public final class Waves {
 
-    /// After this number of single members, a wave has half as many members as all earlier waves of its stage. So a
-    /// key that nobody needs causes few waves, and a key that one in ten members needs rarely reaches two of them.
+    /// After this number of single members, a wave has half as many members as the earlier waves of its stage. So
+    /// a key that nobody needs causes few waves, and a large wave happens only if few members need the key.
     static final int SINGLE_MEMBERS = 8;
 
     /// Enough for a stage of 1,000 members.
@@ -32,7 +32,7 @@ public final class Waves {
         return status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_6);
     }
 
-    /// The groups for which waves can look. Each signed change has a manifest, which rarely changes a file by itself.
+    /// The groups for which waves look. Each signed change has a manifest, which rarely changes a file by itself.
     static UserGroups soughtGroups(List<String> keys) {
         BitSet manifests = Manifests.accompanying(keys);
         return UserGroups.ofCommands(IntStream.range(0, keys.size()).filter(k -> !manifests.get(k)));

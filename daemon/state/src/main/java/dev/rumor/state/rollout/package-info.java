@@ -6,6 +6,7 @@
 /// | [RolloutPlanner] | turns the users of the keys and the [EarlierFailures] into roles and stages |
 /// | [RolloutParticipant] | decides which staged values this member shows; only its first step waits for a commit |
 /// | [RolloutGates], [RolloutTally] | judge this member, and the reports of all |
+/// | [Waves], [JobResults] | look for a member whose jobs need a key, and conclude that none does |
 /// | [RolloutWriter] | derives the next write from the map, so any member can take over |
 ///
 /// The definition, each stage and each kind of end are separate entries, so concurrent writers cannot replace each
@@ -15,9 +16,11 @@
 /// `docs/reference/rollouts.md` has the rules that users see. These complete them:
 ///
 /// * Among hosts with equal gates, watchers come before single reads, and the starting host after its equals.
-/// * A job is a gate if a key affects it now, at the start of the rollout, or at the start of the stage. A check that
-///   only lacks a result since a reboot counts as passing before the stage. On a user without another gate, a
-///   deployment accepts any check that recovers.
+/// * A check that only lacks a result since a reboot counts as passing before the stage. On a user without another
+///   gate, a deployment accepts any check that recovers.
+/// * A member has one use for each key. If a job and another program cover a key, the use is that of the program,
+///   unless the current files of the job need the key.
+/// * Members report unneeded keys and stopped jobs only if the definition says so; release 0.5 knows neither.
 /// * The rule for other services ignores instances in maintenance and checks that already fail. Hosts that have only
 ///   other checks form one more group.
 /// * A manifest without users needs no answers about users, unless it is the only change.

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Each host has a job whose sources contain all keys. The host `a` is the first canary, and `f` starts the rollouts.
+/// Each host has a job whose sources contain all keys. The first canary is `a`, and `f` starts the rollouts.
 class RolloutWavesTest {
 
     private static final int SOAK_SECONDS = 20;

@@ -114,7 +114,8 @@ record Layers(Job job, LocalHost host, List<String> prefixes) {
                 && merged.keys().values().keySet().stream().noneMatch(isFile);
         if (losesAllFiles || state.writes().staged().keySet().stream().anyMatch(manifests()::contains)) {
             merged.unlisted().stream()
-                    .filter(key -> !merged.overridden().contains(key) && isDropped(key, installed, merged.keys(), state))
+                    .filter(key ->
+                            !merged.overridden().contains(key) && isDropped(key, installed, merged.keys(), state))
                     .findFirst()
                     .ifPresent(key -> {
                         throw RumorException.failed("the manifest no longer lists '" + key
