@@ -124,6 +124,7 @@ class JobProcessIT {
     void filesFromBeforeTheStartAreCheckedAndLaterReloadedOrUndone() throws IOException {
         String commands = "check = '! grep -qs invalid %1$s/rate'\nreload = 'cat %1$s/rate >>%2$s; ! grep -q taken %1$s/rate'";
         job("app", commands.formatted(host.path("app"), host.path("loaded")));
+        host.write("jobs/handler.toml", "topics = ['cache.*']\nexec = 'true'\n");
         host.start(List.of(), "--before-start");
         host.awaitLog("waiting for the first files");
         set("app/rate", "1");

@@ -47,7 +47,7 @@ final class BeforeStart implements AutoCloseable {
                     finished.add(job.name());
                 }
             }
-            if (finished.containsAll(list.names())) {
+            if (list.errors().isEmpty() && finished.containsAll(list.jobs().keySet())) {
                 return;
             }
             Thread.sleep(RETRY_MILLIS);
