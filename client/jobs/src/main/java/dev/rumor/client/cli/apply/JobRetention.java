@@ -17,10 +17,10 @@ import picocli.CommandLine.ParameterException;
 @NullMarked
 final class JobRetention implements AutoCloseable {
 
-    private static final long RETRY_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 2_000;
 
     /// A job that remains connected belongs to another process with the same path, such as one in another pod.
-    private static final int MAX_ANSWERS = 30;
+    private static final int MAX_ANSWERS = 15;
 
     private final NodeOptions node;
     private @Nullable JobFiles current;
