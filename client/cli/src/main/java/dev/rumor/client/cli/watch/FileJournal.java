@@ -4,6 +4,7 @@ import dev.rumor.client.RumorException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.CharacterCodingException;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -156,7 +156,7 @@ final class FileJournal implements AutoCloseable {
     private void load() throws IOException {
         try {
             if (Files.exists(own.resolve("last-good"))) {
-                loadFiles(Files.readAllLines(own.resolve("last-good")));
+                loadFiles(Base64Text.lines(Files.readAllBytes(own.resolve("last-good"))));
                 attempts.hasAppliedAny = !good.isEmpty();
             }
             if (Files.exists(own.resolve("notes"))) {
@@ -168,21 +168,23 @@ final class FileJournal implements AutoCloseable {
         }
     }
 
-    private void loadFiles(List<String> lines) {
-        isChanging = lines.get(1).equals(INCOMPLETE);
-        if (!lines.get(0).equals(prefix)) {
+    private void loadFiles(List<ByteBuffer> lines) throws CharacterCodingException {
+        String savedPrefix = Base64Text.asText(lines.get(0));
+        isChanging = Base64Text.asText(lines.get(1)).equals(INCOMPLETE);
+        if (!savedPrefix.equals(prefix)) {
 
-            throw RumorException.failed(directory + " contains the files of " + writer(lines.get(0))
+            throw RumorException.failed(directory + " contains the files of " + writer(savedPrefix)
                     + ": use another directory, or delete " + own + " to keep these files");
         }
-        for (String line : lines.subList(2, lines.size())) {
-            String[] parts = line.split(" ", 3);
-            if (parts[0].equals("good")) {
-                good.put(parts[2], Base64.getDecoder().decode(parts[1]));
-            } else if (parts[1].equals(NO_FILE)) {
-                replaced.put(parts[2], Optional.empty());
+        for (ByteBuffer line : lines.subList(2, lines.size())) {
+            List<ByteBuffer> parts = Base64Text.split(line, ' ', 3);
+            String path = Base64Text.asText(parts.get(2));
+            if (Base64Text.asText(parts.get(0)).equals("good")) {
+                good.put(path, Base64Text.decoded(parts.get(1)));
+            } else if (parts.get(1).equals(StandardCharsets.UTF_8.encode(NO_FILE))) {
+                replaced.put(path, Optional.empty());
             } else {
-                replaced.put(parts[2], Optional.of(Base64.getDecoder().decode(parts[1])));
+                replaced.put(path, Optional.of(Base64Text.decoded(parts.get(1))));
             }
         }
     }
@@ -284,12 +286,14 @@ final class FileJournal implements AutoCloseable {
 
     /// Writes one line for each file: its type, its content in Base64, and its path.
     private void saveFiles(String status) throws IOException {
-        Base64.Encoder base64 = Base64.getEncoder();
-        List<String> lines = new ArrayList<>(List.of(prefix, status));
-        good.forEach((path, content) -> lines.add("good " + base64.encodeToString(content) + " " + path));
-        replaced.forEach((path, content) ->
-                lines.add("replaced " + content.map(base64::encodeToString).orElse(NO_FILE) + " " + path));
-        save("last-good", String.join("\n", lines));
+        Base64Text lines = new Base64Text().text(prefix + "\n" + status);
+        good.forEach((path, content) -> lines.text("\ngood ").encoded(content).text(" " + path));
+        replaced.forEach((path, content) -> {
+            lines.text("\nreplaced ");
+            content.ifPresentOrElse(lines::encoded, () -> lines.text(NO_FILE));
+            lines.text(" " + path);
+        });
+        save("last-good", lines.toBytes());
     }
 
     void saveNotes() throws IOException {
@@ -307,13 +311,12 @@ final class FileJournal implements AutoCloseable {
         if (!notes.equals(savedNotes)) {
             StringWriter text = new StringWriter();
             notes.store(text, "Written by rumor watch.");
-            save("notes", text.toString());
+            save("notes", text.toString().getBytes(StandardCharsets.UTF_8));
             savedNotes = notes;
         }
     }
 
-    private void save(String name, String text) throws IOException {
-        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+    private void save(String name, byte[] content) throws IOException {
         if (prefix.startsWith(JOB)) {
             FileWrites.replacePrivately(own.resolve(name), content);
         } else {

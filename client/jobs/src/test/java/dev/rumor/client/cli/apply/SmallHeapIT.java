@@ -3,6 +3,7 @@ package dev.rumor.client.cli.apply;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.template.Templates;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ class SmallHeapIT {
             job.startWithTemplate();
             job.set("base/large", "x".repeat(10_000));
             job.failsWithAReason();
+            job.changesTheLargestFile();
             job.stop();
         }
 
@@ -37,6 +39,19 @@ class SmallHeapIT {
             assertThat(update()).contains("the files exceed the limit");
             assertThat(file("f")).hasContent("1 a");
             set("base/g.peb", null);
+        }
+
+        private void changesTheLargestFile() throws IOException {
+            long count = (Templates.MAX_FILE_BYTES - 1) / 10_000;
+            for (int version = 1; version <= 3; version++) {
+                stage("base/f.peb", repeat(count) + version);
+                assertThat(update()).isEmpty();
+                set("base/f.peb", repeat(count) + version);
+                assertThat(update()).isEmpty();
+            }
+            stop();
+            assertThat(update()).isEmpty();
+            assertThat(file("f")).hasSize(count * 10_000 + 1);
         }
     }
 
