@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Encrypts connections and identifies clients, if the node uses security. The same port serves HTTPS and plain
 /// HTTP, so that health checks and programs on the same host need no certificate.
@@ -90,6 +91,11 @@ final class AccessControl {
                 .orElseThrow(() -> unauthorized("this node requires a token: " + dialect.tokenAdvice()));
     }
 
+    /// See [Authenticator#delayOfWrites].
+    Optional<CompletableFuture<Void>> delay(Route route, Rights client) {
+        return route.isWrite() && needsCredentials(route) ? security.delayOfWrites(client) : Optional.empty();
+    }
+
     /// Empty if the request has a token, even an invalid one, or gets rights from its connection.
     Optional<ApiResponse.Full> answerForStranger(Channel channel, Router.Match request, String authorization) {
         return needsCredentials(request.route())
@@ -116,9 +122,9 @@ final class AccessControl {
             throw unauthorized("invalid Authorization header: it must be 'Bearer VALUE'");
         }
         // In the other order, the grants could arrive between the two calls.
-        boolean awaitsGrants = security.awaitsGrants();
+        boolean mayLackGrants = security.mayLackGrants();
         return security.rightsOfBearer(header.substring(BEARER.length()).strip())
-                .orElseThrow(() -> awaitsGrants
+                .orElseThrow(() -> mayLackGrants
                         ? new HttpError(ErrorCode.NOT_READY, Handshake.NOT_READY)
                         : unauthorized("unknown token: it is revoked or expired,"
                                 + " or has neither a grant nor a line in the access file"));

@@ -25,6 +25,10 @@ public record ApiRequest(
 
     private static final Pattern WEIGHT = Pattern.compile(";\\s*[qQ]=([0-9]*\\.[0-9]+|[0-9]+)");
 
+    ApiRequest withClient(Principal other) {
+        return new ApiRequest(pathParameters, queryParameters, headers, body, other, answered);
+    }
+
     public Optional<String> parameter(String name) {
         return Optional.ofNullable(queryParameters.get(name)).map(List::getFirst);
     }

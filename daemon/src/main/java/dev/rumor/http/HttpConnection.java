@@ -117,6 +117,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     /// The request whose handler has started, and the future for which it waits; or null.
     private ApiRequest running;
 
+    /// Whether the request waits for the grants that the node has missed. It gets its rights afterwards.
+    private boolean isDelayed;
+
     private CompletableFuture<?> awaited;
     private ResponseStream stream;
 
@@ -300,6 +303,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     void checkRights() {
         try {
             if (route == null
+                    || isDelayed
                     || server.access.authenticate(channel, route, authorization).equals(rights)) {
                 return;
             }
@@ -368,7 +372,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         isAnswering = true;
         deadline.clear();
         RouteHandler handler = route.handler();
-        respond(() -> handler.handle(request));
+        Optional<CompletableFuture<Void>> delay = server.access.delay(route, rights);
+        isDelayed = delay.isPresent();
+        respond(() -> isDelayed ? ApiResponse.after(delay.get(), _ -> handleDelayed()) : handler.handle(request));
+    }
+
+    private ApiResponse handleDelayed() {
+        isDelayed = false;
+        if (running == null) {
+            return null; // the client has disconnected
+        }
+        rights = server.access.authenticate(channel, route, authorization);
+        running = running.withClient(new Client(rights, channel));
+        return route.handler().handle(running);
     }
 
     private void respond(Supplier<ApiResponse> step) {

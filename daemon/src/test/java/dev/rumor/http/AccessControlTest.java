@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,16 @@ class AccessControlTest {
         @Override
         public boolean awaitsGrants() {
             return false;
+        }
+
+        @Override
+        public boolean mayLackGrants() {
+            return false;
+        }
+
+        @Override
+        public Optional<CompletableFuture<Void>> delayOfWrites(Rights client) {
+            return Optional.empty();
         }
 
         @Override

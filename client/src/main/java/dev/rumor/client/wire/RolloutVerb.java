@@ -18,6 +18,10 @@ public enum RolloutVerb {
     APPROVE,
     UNDO;
 
+    public boolean isWrite() {
+        return this != LIST && this != STATUS && this != PROGRESS && this != DRY_RUN;
+    }
+
     public boolean hasPlan() {
         return this == START || this == DEPLOY || this == DRY_RUN;
     }

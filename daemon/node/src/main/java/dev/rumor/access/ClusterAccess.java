@@ -41,9 +41,14 @@ import java.util.function.Supplier;
 /// A statement belongs to this cluster if it has an id that the files of this node give, or have given. A new node
 /// cannot know the former ids, so it accepts any id until it is *settled*: until it has copied the statements of a
 /// member, or has its own from an admin or a backup.
+///
+/// A member that starts again is *returning* until its first exchange, because it can have missed statements.
 public final class ClusterAccess {
 
     private static final int MAX_FORMER_IDS = 64;
+    /// A member that is cut off must serve its clients too.
+    private static final Duration MAX_RETURN_TIME = Duration.ofSeconds(10);
+
     /// A member whose disk hangs answers before the question ends.
     private static final Duration SAVE_TIME = MemberQueries.MAX_WAIT.minusSeconds(1);
 
@@ -103,6 +108,10 @@ public final class ClusterAccess {
         }
         isReady = isSettled || hadFile && host.hasKeys().getAsBoolean() || hasNothingToCopy();
         hasChanged = !hadFile;
+        if (isReady && !isAlone() && security.clients().hasAdmin()) {
+            security.beginReturn();
+            host.loop().schedule(security::endReturn, MAX_RETURN_TIME.toMillis(), TimeUnit.MILLISECONDS);
+        }
         filesChanged();
     }
 
@@ -212,6 +221,7 @@ public final class ClusterAccess {
             if (hasChanged) {
                 publish();
             }
+            security.endReturn();
         }
     }
 

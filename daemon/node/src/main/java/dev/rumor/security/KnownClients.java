@@ -31,11 +31,13 @@ public final class KnownClients {
     private final AccessRules file;
     private final StatementIndex statements;
     private final boolean acceptsCertificates;
+    private final boolean isReturning;
 
-    KnownClients(AccessRules file, StatementIndex statements, boolean acceptsCertificates) {
+    KnownClients(AccessRules file, StatementIndex statements, boolean acceptsCertificates, boolean isReturning) {
         this.file = file;
         this.statements = statements;
         this.acceptsCertificates = acceptsCertificates;
+        this.isReturning = isReturning;
     }
 
     public boolean hasFile() {
@@ -53,6 +55,10 @@ public final class KnownClients {
     /// Ignores revocations.
     public Optional<Rights> inFile(String key) {
         return file.ofKey(key);
+    }
+
+    public Optional<AccessStatement> revocation(String subject) {
+        return Optional.ofNullable(statements.bySubject().get(subject)).filter(AccessStatement::isRevocation);
     }
 
     boolean isRevoked(String subject) {
@@ -107,14 +113,24 @@ public final class KnownClients {
         return statement.hasExpired(System.currentTimeMillis()) ? AccessEntry.EXPIRED : AccessEntry.ACTIVE;
     }
 
-    /// Whether an unknown token may have a grant that this node lacks.
+    /// Whether this node is new, and has not copied the statements yet.
     boolean awaitsGrants() {
         return !isReady() && hasAdmin();
     }
 
+    /// Whether an unknown or expired token may have a grant that this node lacks.
+    boolean mayLackGrants() {
+        return isReturning || awaitsGrants();
+    }
+
+    boolean isGranted(Rights client) {
+        return statements().stream()
+                .anyMatch(each -> !each.isRevocation() && each.rights().equals(client));
+    }
+
     /// Why a token has no rights, as a sentence for the user; empty if it is unknown.
     Optional<String> refusal(String key) {
-        if (awaitsGrants() && !isRevoked(key)) {
+        if (mayLackGrants() && !isRevoked(key)) {
             return Optional.of(Handshake.NOT_READY);
         }
         return Optional.ofNullable(statements.bySubject().get(key)).map(statement -> switch (state(statement)) {

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
@@ -65,6 +66,10 @@ public final class NodeSecurity implements Authenticator {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> reloadListeners = new CopyOnWriteArrayList<>();
     private volatile StatementIndex statements = StatementIndex.NONE;
+
+    /// Incomplete while the node may have missed statements, see [#beginReturn].
+    private volatile CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
+
     private Instant nextWarning = Instant.MIN;
     private boolean isFirstRefresh = true;
 
@@ -251,7 +256,9 @@ public final class NodeSecurity implements Authenticator {
     // --- clients
 
     public KnownClients clients() {
-        return new KnownClients(access.get(), statements, hasAuthority());
+        // In the other order, the missed statements could arrive between the two reads.
+        boolean isReturning = !returned.isDone();
+        return new KnownClients(access.get(), statements, hasAuthority(), isReturning);
     }
 
     /// The ids that the current secrets or authorities give this cluster.
@@ -266,6 +273,16 @@ public final class NodeSecurity implements Authenticator {
     @Override
     public boolean awaitsGrants() {
         return clients().awaitsGrants();
+    }
+
+    @Override
+    public boolean mayLackGrants() {
+        return clients().mayLackGrants();
+    }
+
+    @Override
+    public Optional<CompletableFuture<Void>> delayOfWrites(Rights client) {
+        return returned.isDone() || !clients().isGranted(client) ? Optional.empty() : Optional.of(returned.copy());
     }
 
     /// The current rights of a client; empty if it is not accepted.
@@ -336,6 +353,16 @@ public final class NodeSecurity implements Authenticator {
     public void apply(StatementIndex verified) {
         statements = verified;
         listeners.forEach(Runnable::run);
+    }
+
+    /// Until [#endReturn], unknown tokens get "not ready", and the writes of granted tokens wait.
+    public void beginReturn() {
+        returned = new CompletableFuture<>();
+    }
+
+    /// Call this method after [#apply].
+    public void endReturn() {
+        returned.complete(null);
     }
 
     /// Reads all files again, and warns about doubtful lines and about a certificate that expires soon. Must not

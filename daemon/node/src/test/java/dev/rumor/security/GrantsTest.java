@@ -137,6 +137,26 @@ class GrantsTest extends GrantingNodes {
     }
 
     @Test
+    void aMemberIsReturningUntilItsFirstExchangeOrForTenSeconds() throws IOException {
+        start("n1").close();
+        Rumor first = start("n1");
+        assertThat(security(first).mayLackGrants()).as("a lone node").isFalse();
+        join("n2", first).close();
+        Token ci = grant(admin(first), "ci", "get *");
+        first.close();
+
+        Rumor returned = start("n2");
+        assertThatThrownBy(() -> connect(returned, ci)).hasMessageContaining("not ready");
+        eventually(() -> !security(returned).mayLackGrants());
+        assertThatThrownBy(() -> connect(returned, ci)).hasMessageContaining("has no grant");
+
+        Rumor other = join("n1", returned);
+        eventually(() -> accepts(returned, ci));
+        // The exchange ends the wait long before its limit.
+        await().atMost(Duration.ofSeconds(8)).until(() -> !security(other).mayLackGrants());
+    }
+
+    @Test
     void aBackupRestoresStatementsUnderANewNameAndSecret() throws IOException {
         Token ofFile = addToken("old", "set *");
         Rumor original = start("n1");

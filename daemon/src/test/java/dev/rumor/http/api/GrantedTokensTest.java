@@ -7,11 +7,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.TestCommands;
 import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.program.ProgramSettings;
+import dev.rumor.security.NodeSecurity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,10 +28,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +140,67 @@ class GrantedTokensTest {
         assertThat(get("ci", "/v1/keys/a/k").statusCode()).isEqualTo(401);
         assertThat(consulStatus()).isEqualTo(403);
         as("ci", 1, "get a/k");
+    }
+
+    @Test
+    void aReturningNodeRefusesNoTokenForGoodAndDelaysOnlyGrantedWrites() throws Exception {
+        save("ci", as("ops", 0, "access grant ci --allow set_a/_get_a/"));
+        save("old", as("ops", 0, "access grant old --allow set_a/_get_a/"));
+        save("unknown", run(0, "token --as unknown --secret-file @secret"));
+        as("ops", 0, "set a/k 1");
+        NodeSecurity security = node.rumor().host().security().orElseThrow();
+        security.beginReturn();
+
+        assertThat(get("unknown", "/v1/keys/a/k").statusCode()).isEqualTo(503);
+        assertThat(put(node.consulAddress(), "unknown", "/v1/kv/a/k").get()).isGreaterThanOrEqualTo(500);
+        assertThatThrownBy(() -> connect("unknown"))
+                .isInstanceOfSatisfying(
+                        RumorException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_READY));
+        assertThat(get("ci", "/v1/keys/a/k").statusCode()).isEqualTo(200);
+        assertThat(get("ci", "/ready").statusCode()).isEqualTo(200);
+        assertThat(consulStatus()).isEqualTo(200);
+        as("ci", 0, "get a/k");
+
+        List<Future<Integer>> valid = writeOnEachFrontEnd("ci");
+        List<Future<Integer>> revoked = writeOnEachFrontEnd("old");
+        assertThat(put(node.httpAddress(), "ops", "/v1/keys/a/k").get()).isEqualTo(200);
+        as("ops", 0, "access revoke old");
+        assertThat(valid).noneMatch(Future::isDone);
+        security.endReturn();
+
+        assertThat(valid).map(Future::get).containsExactly(201, 200, 200);
+        assertThat(revoked).map(Future::get).containsExactly(401, 403, 0);
+        assertThat(as("ops", 0, "export a/"))
+                .contains("a/ci-own", "a/ci-consul", "a/ci-tcp")
+                .doesNotContain("a/old");
+        assertThat(get("unknown", "/v1/keys/a/k").statusCode()).isEqualTo(401);
+    }
+
+    private RumorClient connect(String token) {
+        return RumorClient.connect(
+                node.rumor().address(),
+                new ConnectOptions(Duration.ofMinutes(2), Credentials.token(directory.resolve(token))));
+    }
+
+    private CompletableFuture<Integer> put(Optional<Address> port, String token, String path) throws IOException {
+        HttpRequest put = request(port, token, path)
+                .PUT(HttpRequest.BodyPublishers.ofString("2"))
+                .build();
+        return http.sendAsync(put, BodyHandlers.discarding()).thenApply(HttpResponse::statusCode);
+    }
+
+    /// The results are HTTP statuses. For the client protocol, they are 200 or 0.
+    private List<Future<Integer>> writeOnEachFrontEnd(String token) throws IOException {
+        RumorClient client = connect(token);
+        Runnable write = () -> {
+            try (client) {
+                client.set("a/" + token + "-tcp", new byte[1]);
+            }
+        };
+        return List.of(
+                put(node.httpAddress(), token, "/v1/keys/a/" + token + "-own"),
+                put(node.consulAddress(), token, "/v1/kv/a/" + token + "-consul"),
+                CompletableFuture.runAsync(write, Thread::startVirtualThread).handle((_, e) -> e == null ? 200 : 0));
     }
 
     @Test

@@ -155,6 +155,13 @@ public final class ClientConnections implements ClientTransport {
     }
 
     @Override
+    public Optional<CompletableFuture<Void>> delayOfWrites(Rights client) {
+        return channels.security() == null
+                ? Optional.empty()
+                : channels.security().delayOfWrites(client);
+    }
+
+    @Override
     public void received(Request request, int bytes) {
         options.observer().requestReceived(request, bytes);
         if (request instanceof Request.Broadcast || request instanceof Request.Write) {

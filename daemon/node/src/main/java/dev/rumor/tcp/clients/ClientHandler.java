@@ -30,6 +30,8 @@ import dev.rumor.wire.clients.Request;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.frame.MalformedException;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -138,6 +140,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Whether the last request was a broadcast or a write.
     private boolean hasWritten;
 
+    /// Whether a write waits for the grants that the node has missed. The later requests wait behind it.
+    private boolean isDelayed;
+
     private boolean closing;
     private Channel channel;
 
@@ -220,11 +225,34 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
+        Optional<CompletableFuture<Void>> delay =
+                request.isWrite() ? transport.delayOfWrites(rights) : Optional.empty();
+        if (delay.isPresent()) {
+            delay(ByteBufUtil.getBytes(frame), delay.get());
+        } else {
+            accept(request, frame.readableBytes());
+        }
+    }
+
+    /// Keeps a copy of the frame, because a decoded request can refer to its buffer.
+    private void delay(byte[] frame, CompletableFuture<Void> delay) {
+        isDelayed = true;
+        updateReading();
+        delay.thenRun(() -> post(() -> {
+            isDelayed = false;
+            updateRights();
+            if (!closing && channel.isActive()) {
+                channel.pipeline().context(framing).fireChannelRead(Unpooled.wrappedBuffer(frame));
+            }
+        }));
+    }
+
+    private void accept(Request request, int bytes) {
         hasWritten = request instanceof Request.Broadcast
                 || request instanceof Request.Handled
                 || request instanceof Request.Write;
-        serve(request.id(), request, frame.readableBytes());
-        transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
+        serve(request.id(), request, bytes);
+        transport.received(request, Framing.LENGTH_BYTES + bytes);
         updateReading();
     }
 
@@ -675,7 +703,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
         boolean waitsForNode =
                 unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
-        return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
+        return closing || hasCapacity && !waitsForNode && !isDelayed && !connection.hasReachedFrameLimit();
     }
 
     private void resume() {

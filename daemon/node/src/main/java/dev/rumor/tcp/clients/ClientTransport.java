@@ -5,6 +5,7 @@ import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import io.netty.channel.Channel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// What a [ClientHandler] needs from the port that it shares with the peers of the node.
@@ -13,6 +14,9 @@ interface ClientTransport {
 
     /// Empty if the credentials of the client are no longer valid.
     Optional<Rights> rights(Channel channel);
+
+    /// See [dev.rumor.api.Authenticator#delayOfWrites].
+    Optional<CompletableFuture<Void>> delayOfWrites(Rights client);
 
     void received(Request request, int bytes);
 

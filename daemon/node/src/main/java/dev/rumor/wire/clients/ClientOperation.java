@@ -63,6 +63,11 @@ public record ClientOperation<A, R>(
         this(label, replyLabel, size, selector, decoder, call, encoder, none -> {});
     }
 
+    /// Only the operations that a granted token can use matter, see [Request#isWrite].
+    boolean isWrite() {
+        return label.equals("forget") || label.equals("remove_consumer");
+    }
+
     Request decode(ClientRequest request) {
         try {
             return new Request.Call<>(request.getId(), this, decoder.apply(request));

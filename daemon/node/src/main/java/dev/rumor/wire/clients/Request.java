@@ -11,6 +11,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.protocol.log.Run;
 import java.time.Duration;
@@ -25,6 +26,19 @@ public sealed interface Request {
 
     /// The client chooses the id. Every reply to the request repeats it.
     long id();
+
+    /// Whether the request changes data that other clients see. The reports of a reader about itself do not count.
+    default boolean isWrite() {
+        return switch (this) {
+            case Broadcast _, Handled _, Write _, Purge _, Service _ -> true;
+            case Revert revert -> !revert.isDryRun();
+            case Call<?, ?> call
+            when call.arguments() instanceof RolloutCall rollout ->
+                rollout.action().isWrite();
+            case Call<?, ?> call -> call.operation().isWrite();
+            default -> false;
+        };
+    }
 
     /// Perform an operation.
     record Call<A, R>(long id, ClientOperation<A, R> operation, A arguments) implements Request {
