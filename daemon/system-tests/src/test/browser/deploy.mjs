@@ -95,6 +95,7 @@ async function aDeployerApprovesAndUndoes(page) {
   await screenshot(page, "undo");
   await press(page, "Undo rollout");
   await shows(page, "#outcome", "restored the earlier values");
+  await shows(page, "#rollout .badge", "undone");
   await shows(page, "#actions", /Approved by ci\s*\d{4}-.*Undone by ci\s*\d{4}-/);
   assert.equal(await api("GET", "keys/web/rate?stable"), "100");
   await page.locator("#coverage a").click();

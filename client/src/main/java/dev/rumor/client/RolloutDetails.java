@@ -22,6 +22,11 @@ public record RolloutDetails(RolloutReport report, List<RolloutAction> actions) 
         return report.status();
     }
 
+    /// Whether a client has restored the previous values. The state remains `COMPLETED`.
+    public boolean isUndone() {
+        return actions.stream().anyMatch(each -> each.kind() == RolloutAction.Kind.UNDO);
+    }
+
     /// Whether the details differ in more than the remaining time.
     public boolean hasChangedSince(RolloutDetails earlier) {
         return report.hasChangedSince(earlier.report) || !actions.equals(earlier.actions);

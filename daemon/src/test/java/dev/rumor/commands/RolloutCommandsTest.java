@@ -250,9 +250,16 @@ class RolloutCommandsTest {
                         .soak(Duration.ofHours(1)))
                 .id();
         assertThat(run(0, "rollout promote --json " + id)).contains("\"actions\":[{\"action\":\"promote\"");
+        assertThat(run(0, "rollout list")).containsPattern(id + " +completed");
+        assertThat(run(0, "rollout status --json " + id)).contains("\"undone\":false");
         run(0, "rollout undo " + id);
 
-        assertThat(run(0, "rollout status " + id)).containsPattern("\npromoted +20.*\nundone +20");
+        assertThat(run(0, "rollout list")).containsPattern(id + " +undone");
+        assertThat(run(0, "rollout status --follow " + id)).contains(id + " was undone afterwards");
+        assertThat(run(0, "rollout status --json " + id)).contains("\"state\":\"completed\"", "\"undone\":true");
+        assertThat(run(0, "rollout status " + id))
+                .containsPattern("\nstate +completed.*, and then undone\n")
+                .containsPattern("\npromoted +20.*\nundone +20");
         for (String command : List.of("list", "status " + id, "status --follow " + id)) {
             assertThat(run(0, "rollout " + command + " --json")).contains("{\"action\":\"undo\"");
         }

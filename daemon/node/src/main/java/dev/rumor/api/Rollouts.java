@@ -8,6 +8,7 @@ import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// The requests of a [Session] about staged rollouts. The rules of a session apply.
@@ -52,6 +53,9 @@ public interface Rollouts {
 
     /// The open rollouts and those that have ended recently, the newest first.
     CompletableFuture<List<RolloutDetails>> list();
+
+    /// The ids of the failed rollouts whose keys were deployed or written successfully afterwards.
+    CompletableFuture<Set<String>> corrected();
 
     /// Ends a rollout. All members show the stable values.
     CompletableFuture<RolloutDetails> abort(String id, String user);

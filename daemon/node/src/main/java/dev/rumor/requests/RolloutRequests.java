@@ -15,9 +15,11 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.history.Authorship;
 import dev.rumor.host.Callback;
+import dev.rumor.jobs.KnownJob;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.RolloutMonitor;
 import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.rollout.ClientAction;
 import dev.rumor.state.rollout.RolloutEngine;
@@ -27,10 +29,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The requests of one client about rollouts.
 record RolloutRequests(NodeRequests parts, ClientSession session, Principal client) implements Rollouts {
@@ -43,7 +48,13 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax, String user) {
-        return session.start(answer -> new RolloutStart(this, plan, uncheckedSyntax, user).deploy(false, answer));
+        return session.start(answer -> {
+            Attributes by = authorship(user, "");
+            answer.thenAccept(report -> parts.node()
+                    .tryPost(() -> new FailedRollouts(parts)
+                            .deployed(plan, report.result().rollout().map(RolloutReport::id), by)));
+            new RolloutStart(this, plan, uncheckedSyntax, user).deploy(false, answer);
+        });
     }
 
     @Override
@@ -67,6 +78,17 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     @Override
     public CompletableFuture<List<RolloutDetails>> list() {
         return session.query(answer -> whenReady(answer, () -> answer.succeeded(listNow())));
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> corrected() {
+        return session.query(answer -> whenReady(
+                answer,
+                () -> answer.succeeded(parts.keys().rollouts().list().stream()
+                        .filter(each -> new FailedRollouts(parts).isCorrected(each)
+                                && view(each).isVisible())
+                        .map(RolloutProgress::id)
+                        .collect(Collectors.toSet()))));
     }
 
     private List<RolloutDetails> listNow() {
@@ -117,16 +139,42 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     public CompletableFuture<RolloutDetails> undo(String id, WriteNote note) {
         return session.start(answer -> whenReady(answer, () -> {
             find(id, ", and " + RolloutEngine.REVERT_ADVICE);
-            RolloutView view = findToControl(id);
+            findToControl(id);
             requireContact("an undo");
-            Attributes by = authorship(note.user(), note.message()).asRevert();
-            submit(
-                    id,
-                    any -> true,
-                    noting(id, ClientAction.Kind.UNDO, note.user()),
-                    engine -> checked(engine.undo(id, by), view),
-                    answer);
+            CompletableFuture<UndoCheck> check = checkUndo(id);
+            after(check, answer, () -> undo(id, note, check.resultNow(), answer));
         }));
+    }
+
+    private CompletableFuture<UndoCheck> checkUndo(String id) {
+        List<Draft> values = parts.keys().rollouts().earlierValues(id);
+        Set<String> members = parts.node().view().status().members().stream()
+                .map(each -> each.member().name())
+                .collect(Collectors.toSet());
+        List<KnownJob> jobs = parts.jobs().cluster().all();
+        Supplier<UndoCheck> check = () -> new UndoCheck(
+                parts.keys().map(),
+                values,
+                jobs.stream()
+                        .filter(each -> members.contains(each.host()) && UndoCheck.concerns(each, values))
+                        .toList(),
+                client.rights());
+        return CompletableFuture.supplyAsync(check, Thread::startVirtualThread);
+    }
+
+    private void undo(String id, WriteNote note, UndoCheck check, Answer<RolloutDetails> answer) {
+        RolloutView view = findToControl(id);
+        check.beforeWrite(id).ifPresent(refusal -> {
+            throw refusal;
+        });
+        Attributes by = authorship(note.user(), note.message()).asRevert();
+        Consumer<Runnable> noting = noting(id, ClientAction.Kind.UNDO, note.user());
+        submit(
+                id,
+                any -> true,
+                reply -> noting.accept(() -> check.afterWrite(id).ifPresentOrElse(answer::failed, reply)),
+                engine -> checked(engine.undo(id, by), view),
+                answer);
     }
 
     /// Other members can have newer values, so a comparison with those of this node would prove nothing.

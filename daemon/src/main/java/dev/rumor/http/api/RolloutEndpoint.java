@@ -10,6 +10,7 @@ import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
@@ -20,12 +21,15 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import dev.rumor.http.Worker;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -74,14 +78,23 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     ApiResponse list(ApiRequest request) {
         HiddenValues hidden = hidden(request);
+        Rollouts rollouts = sessions.of(request).rollouts();
         return ApiResponse.after(
-                sessions.of(request).rollouts().list(),
-                all -> ApiResponse.encoding(
-                        all.stream().mapToLong(RolloutEndpoint::size).sum(),
-                        () -> ApiResponse.json(JsonObject.array(all.stream()
-                                .map(RolloutJson::summary)
-                                .map(hidden::filter)
-                                .toList()))));
+                rollouts.list(),
+                all -> all.stream().anyMatch(each -> each.status().state() == RolloutStatus.State.FAILED)
+                        ? ApiResponse.after(rollouts.corrected(), corrected -> list(all, corrected, hidden))
+                        : list(all, Set.of(), hidden));
+    }
+
+    private static ApiResponse list(List<RolloutDetails> all, Set<String> corrected, HiddenValues hidden) {
+        Function<RolloutDetails, JsonObject> summary =
+                each -> corrected.contains(each.status().id())
+                        ? RolloutJson.summary(each).put("corrected", true)
+                        : RolloutJson.summary(each);
+        return ApiResponse.encoding(
+                all.stream().mapToLong(RolloutEndpoint::size).sum(),
+                () -> ApiResponse.json(JsonObject.array(
+                        all.stream().map(summary).map(hidden::filter).toList())));
     }
 
     ApiResponse status(ApiRequest request) {

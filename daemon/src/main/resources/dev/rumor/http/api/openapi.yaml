@@ -1401,7 +1401,9 @@ paths:
       operationId: undoRollout
       tags: [rollouts]
       summary: Restore the values that a completed rollout has replaced, on all members at once.
-      description: Fails with 412 if one of the keys has changed since.
+      description: >-
+        Fails with 412 if one of the keys has changed since, or if a job would refuse the previous values. Fails with 503
+        and the code `outcome_unknown` if it has restored the values, but a job refuses them like the newer ones.
       parameters:
         - { $ref: "#/components/parameters/hideValues" }
         - { $ref: "#/components/parameters/rollout" }
@@ -2828,6 +2830,10 @@ components:
         state:
           description: Only `completed` means that the new values have become stable.
           enum: [running, paused, completed, failed, aborted, superseded]
+        undone: { type: boolean, description: Whether a client has restored the previous values. The state remains `completed`. }
+        corrected:
+          type: boolean
+          description: Present only in the list, for a failed rollout whose keys were deployed or written afterwards.
         reason: { type: string, description: Why the rollout is paused or has ended. }
         author: { type: string }
         author_verified: { type: boolean }

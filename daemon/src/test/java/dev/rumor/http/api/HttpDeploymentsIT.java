@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /// Deployments, and the usage and the rules on which they depend.
@@ -82,6 +83,41 @@ class HttpDeploymentsIT {
         assertThat(stableValues("p/")).isEqualTo(before);
         assertThat(expect(200, "GET /v1/history/p/b").at("/entries/0/message").asString())
                 .contains("mistake");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "other", "write"})
+    void aFailedRolloutIsCorrectedWhenAllItsKeysWereDeployedOrWritten(String way) {
+        String prefix = "fix-" + way + "/";
+        expect(201, "PUT /v1/keys/" + prefix + "a good");
+        expect(200, "POST /v1/instances {'name':'fix','port':80,'check':{'ttl':'1h','status':'passing'}}");
+        await().until(() -> expect(200, "GET /v1/services/fix").size() == 1);
+        String good = "{'key':'" + prefix + "a','value':'good'}";
+        String bad = good.replace("good", "bad") + "," + good.replace("/a", "/new");
+        String failed = deploy("{'changes':[" + bad + "],'services':['fix'],'soak':'1h'}");
+        await().until(() -> read("/v1/keys/" + prefix + "new", "Rumor-Inspect", "true") == 200);
+        expect(200, "PUT /v1/checks/service:fix?status=critical");
+        assertThat(expect(200, "GET " + failed + "?wait=5m").get("state").asString())
+                .isEqualTo("failed");
+        expect(200, "DELETE /v1/instances/fix");
+
+        String prune = "],'prune':{'prefix':'" + prefix + "'}}";
+        expect(200, "POST /v1/deployments {'changes':[" + good + "]}");
+        expect(200, "POST /v1/deployments?dry_run {'changes':[" + good + prune);
+        expect(200, "PUT /v1/keys/" + prefix + "a good");
+        assertThat(isCorrected(failed)).isFalse();
+        switch (way) {
+            case "same" -> expect(200, "POST /v1/deployments {'changes':[" + good + prune);
+            case "other" -> deploy("{'changes':[" + good + "," + good.replace("/a", "/b") + prune);
+            default -> expect(201, "PUT /v1/keys/" + prefix + "new good");
+        }
+        await().until(() -> isCorrected(failed));
+    }
+
+    private boolean isCorrected(String path) {
+        return expect(200, "GET /v1/rollouts")
+                .valueStream()
+                .anyMatch(each -> path.endsWith(each.get("id").asString()) && each.has("corrected"));
     }
 
     @Test

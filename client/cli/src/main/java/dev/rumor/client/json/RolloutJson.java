@@ -73,6 +73,7 @@ public final class RolloutJson {
                         .toList();
         JsonObject json = summary(report.status())
                 .put("succeeded", report.hasSucceeded())
+                .put("undone", details.isUndone())
                 .put("coverage", coverage)
                 .put("untested_keys", report.untestedKeys())
                 .put("services", report.services())

@@ -4,6 +4,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ReplicaEvent;
+import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
@@ -66,6 +67,11 @@ public final class RolloutAccess {
     /// See [RolloutEngine#steps].
     public List<KeyEntry> steps(String id) {
         return engine.steps(id);
+    }
+
+    /// See [RolloutEngine#earlierValues].
+    public List<Draft> earlierValues(String id) {
+        return engine.earlierValues(id);
     }
 
     /// See [RolloutEngine#hasPurgedPlan].

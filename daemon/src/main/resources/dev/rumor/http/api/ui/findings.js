@@ -20,8 +20,10 @@ const ofMember = finding => ({
 });
 
 function ofRollouts(all) {
-  const isReplaced = rollout => rollout.keys.every(key => all.some(each => each.started > rollout.started && each.keys.includes(key)));
-  const hasFailed = each => each.state === "failed" && nodeTime() - Date.parse(each.ended) < ROLLOUT_AGE_MS && !isReplaced(each);
+  const failed = all.filter(each => each.state === "failed");
+  // Several attempts with the same keys are one problem.
+  const isRepeated = rollout => rollout.keys.every(key => failed.some(each => each.started > rollout.started && each.keys.includes(key)));
+  const hasFailed = each => each.state === "failed" && nodeTime() - Date.parse(each.ended) < ROLLOUT_AGE_MS && !each.corrected && !isRepeated(each);
   return all.filter(each => each.state === "paused" || hasFailed(each)).map(each => ({
     severity: "warning", kind: "rollout", subject: each.keys.join(" "), label: rolloutTitle(each), href: link("rollout", { id: each.id }),
     message: `${each.state} in stage ${each.stage}${each.reason ? `: ${each.reason}` : ""}`,

@@ -37,8 +37,10 @@ export function rolloutTitle({ keys, hidden_keys }) {
   return parts.filter(Boolean).map((part, k) => [k > 0 && ", ", part]);
 }
 
-const ending = ({ state }) => state === "completed"
-  ? "The new values became the stable values, for all hosts."
+const shownState = ({ state, undone }) => undone ? "undone" : state;
+
+const ending = ({ state, undone }) => state === "completed"
+  ? `The new values became the stable values, for all hosts.${undone ? " An undo has restored the earlier values since." : ""}`
   : "The new values did not become stable. The hosts return to the stable values.";
 
 const rolloutRow = rollout => html`
@@ -48,7 +50,7 @@ const rolloutRow = rollout => html`
       ${rollout.state === "failed" && html`<p class="bad small text"><${Foreign} text=${rollout.reason} /></p>`}
       <p class="soft small">${rollout.message}</p>
     </td>
-    <td><${Badge} state=${rollout.state} /></td>
+    <td><${Badge} state=${shownState(rollout)} /></td>
     <td>stage ${rollout.stage} of ${rollout.stages.length}${rollout.awaits_approval && html`<p class="warm small">needs approval</p>`}</td>
     <td><${Author} of=${rollout} /></td>
     <td class="soft"><${Age} time=${rollout.started} /></td>
@@ -64,7 +66,7 @@ const hostRow = host => html`
 
 export const RolloutList = ({ rollouts }) => html`
   <${Listing} items=${rollouts} noun="rollout" columns=${["Keys", "State", "Progress", "Author", "Started"]}
-    words=${each => [each.id, each.state, each.author, each.message, ...each.keys]} row=${rolloutRow} />`;
+    words=${each => [each.id, shownState(each), each.author, each.message, ...each.keys]} row=${rolloutRow} />`;
 
 export function Rollouts() {
   const result = usePoll(() => call("v1/rollouts"), []), access = useAccess();
@@ -125,14 +127,14 @@ function Failure({ rollout, isShown }) {
 }
 
 const Progress = ({ rollout }) => html`
-  <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${rollout.state} /></span>`}>
+  <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${shownState(rollout)} /></span>`}>
     ${rollout.reason && !rollout.awaits_approval && rollout.state !== "failed" && html`
       <p class="notice ${tone(rollout.state)}"><${Foreign} text=${rollout.reason} /></p>`}
     ${rollout.waiting_for && html`
       <p id="waiting" class=${rollout.awaits_approval && "notice warm"}>Waiting for <${Foreign} text=${rollout.waiting_for} />.</p>`}
     ${rollout.state === "completed" && rollout.untested_keys > 0 && html`
       <p class="notice warm">${plural(rollout.untested_keys, "key")} with users changed without a test.</p>`}
-    ${rollout.ended && html`<p>${ending(rollout)} This was their last state:</p>`}
+    ${rollout.ended && html`<p>${ending(rollout)} This was the last state of the hosts:</p>`}
     ${!rollout.has_gates && !rollout.ended && html`
       <p class="notice warm">No selected host is known to have a health check or another gate, so a bad value can pass all stages.</p>`}
     <ol class="stages">${rollout.stages.map((stage, k) => html`<${Stage} rollout=${rollout} stage=${stage} position=${k + 1} />`)}</ol>

@@ -35,18 +35,19 @@ final class RolloutListCommand extends RolloutCommand {
                                 .map(hide.values()::filter)
                                 .toList()));
             } else {
-                print(all.stream().map(RolloutDetails::status).toList());
+                print(all);
             }
         }
         stdio.out().flush();
     }
 
-    private void print(List<RolloutStatus> all) {
+    private void print(List<RolloutDetails> all) {
         Table table = new Table().row("ID", "STATE", "STAGE", "STARTED", "KEYS", "MESSAGE");
-        for (RolloutStatus each : all) {
+        for (RolloutDetails details : all) {
+            RolloutStatus each = details.status();
             table.row(
                     each.id(),
-                    each.state().label(),
+                    details.isUndone() ? "undone" : each.state().label(),
                     RolloutText.stage(each, each.stage()),
                     Timestamps.format(each.started()),
                     RolloutText.keys(each, 1),

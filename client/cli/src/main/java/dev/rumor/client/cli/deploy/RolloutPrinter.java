@@ -50,7 +50,11 @@ final class RolloutPrinter {
     synchronized void show(RolloutDetails details) {
         RolloutReport report = details.report();
         if (!json) {
-            print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
+            List<String> lines = lines(report);
+            if (details.isUndone()) {
+                lines.add("rollout " + report.id() + " was undone afterwards");
+            }
+            print(stdio, out -> lines.forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
         } else if (last == null || report.hasChangedSince(last)) {
             print(stdio, out -> out.println(hidden.filter(RolloutJson.status(details))));
         }

@@ -77,7 +77,7 @@ final class RolloutStatusCommand extends RolloutCommand {
         RolloutStatus status = report.status();
         Table table = new Table()
                 .row("rollout", status.id())
-                .row("state", hide.values().filter(RolloutText.state(status)) + RolloutText.hint(report))
+                .row("state", hide.values().filter(RolloutText.state(details)) + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(status, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(status));
         if (!status.message().isEmpty()) {
@@ -149,7 +149,7 @@ final class RolloutStatusCommand extends RolloutCommand {
     }
 
     private static String label(RolloutReport report, RolloutStatus.Host host) {
-        String role = RolloutText.role(report.roleOf(host));
+        String role = RolloutText.role(report, host);
         if (!RolloutText.takesPart(report.roleOf(host))) {
             return role;
         }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
@@ -37,6 +38,11 @@ final class RolloutText {
                 : "";
     }
 
+    /// A host with a stopped job has the role of an absent one, because clients of release 0.5 know no other.
+    static String role(RolloutReport report, RolloutStatus.Host host) {
+        return host.reason().endsWith("jobs has stopped") ? "stopped job" : role(report.roleOf(host));
+    }
+
     /// Empty for a host whose report the rollout needs.
     static String role(RolloutReport.Role role) {
         return switch (role) {
@@ -65,7 +71,7 @@ final class RolloutText {
     /// One line for each reason why hosts are not awaited.
     static List<String> unawaitedHosts(RolloutReport report) {
         Map<String, List<RolloutStatus.Host>> hosts = report.status().hosts().stream()
-                .collect(Collectors.groupingBy(host -> role(report.roleOf(host)), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(host -> role(report, host), TreeMap::new, Collectors.toList()));
         hosts.remove("");
         return hosts.entrySet().stream()
                 .map(each -> "not awaited (" + each.getKey() + "): " + names(each.getValue()))
@@ -89,6 +95,10 @@ final class RolloutText {
             case UNUSED -> "nobody uses";
             case UNKNOWN -> "users unknown";
         };
+    }
+
+    static String state(RolloutDetails details) {
+        return state(details.status()) + (details.isUndone() ? ", and then undone" : "");
     }
 
     static String state(RolloutStatus status) {
