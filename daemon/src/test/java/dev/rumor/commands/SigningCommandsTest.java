@@ -155,6 +155,7 @@ class SigningCommandsTest {
         assertThat(as("editor", 0, IMPORT + " --sign --sign-with DIR/.key"))
                 .endsWith("rumor: imported 0 keys, 2 unchanged\n")
                 .doesNotContain("warning");
+        assertThat(run(0, "revert P/.rumor-manifest")).contains("the restored set P/ has another signer");
         assertThat(run(1, IMPORT + " --sign-with DIR/.absent")).contains(".absent: it does not exist");
     }
 

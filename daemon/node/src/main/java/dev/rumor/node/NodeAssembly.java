@@ -3,6 +3,7 @@ package dev.rumor.node;
 import dev.rumor.access.ClusterAccess;
 import dev.rumor.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
+import dev.rumor.doctor.RevokedSigners;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.feature.FeatureHost;
@@ -10,6 +11,7 @@ import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.OwnLineage;
 import dev.rumor.jobs.JobsFeature;
+import dev.rumor.jobs.KnownJob;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeRequests;
@@ -91,6 +93,13 @@ final class NodeAssembly {
         doctor.addFindings(consumers::findings);
         JobsFeature jobs = new JobsFeature(host, name, keys, queries, log);
         doctor.watchers().setJobFindings(jobs.local()::findings);
+        access.ifPresent(each -> doctor.addFindings(() -> RevokedSigners.of(
+                name,
+                jobs.cluster().all().stream()
+                        .filter(job -> job.host().equals(name))
+                        .map(KnownJob::entry)
+                        .toList(),
+                each.clients())));
         rollouts.localUsers().setStoppedJobs(jobs.local()::stopped);
         rollouts.connect(keys, services, queries);
         loadUsers(rollouts, keys, started);

@@ -10,6 +10,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
@@ -95,6 +96,7 @@ final class RolloutControlCommand extends RolloutCommand {
         print(client, report, "rollout " + id + " undone: its keys have their previous values");
         List<String> keys =
                 report.status().changes().stream().map(KeyChange::key).toList();
+        UnsignedWrites.warnOfKeys(client, keys, stdio);
         awaitJobs(within -> client.awaitJobs(keys, within));
     }
 

@@ -2,6 +2,8 @@ package dev.rumor.client.cli.signing;
 
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -32,6 +34,16 @@ record StoredManifests(RumorClient client) {
             }
             return Optional.empty();
         }
+    }
+
+    /// The manifest that the last write of the key has replaced.
+    Optional<Manifest> previous(String key) {
+        return client.readHistory(HistoryQuery.ofKey(key).limit(2)).entries().stream()
+                .skip(1)
+                .map(HistoryEntry::value)
+                .filter(value -> !value.isDeleted())
+                .findFirst()
+                .flatMap(value -> Manifest.read(key, value.value()));
     }
 
     /// The manifests of the longer prefixes.

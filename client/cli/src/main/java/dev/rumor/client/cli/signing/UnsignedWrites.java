@@ -81,7 +81,11 @@ public final class UnsignedWrites {
                 Optional<Manifest> manifest = manifest(key, manifests.get(key));
                 if (manifest.isPresent()) {
                     candidates.removeIf(inner -> inner.startsWith(prefix));
-                    problem(manifest.get()).ifPresent(text -> stdio.printError(warning(text, prefix)));
+                    problem(manifest.get())
+                            .or(() -> written.contains(key) && !manifests.containsKey(key)
+                                    ? otherSigner(key, manifest.get())
+                                    : Optional.empty())
+                            .ifPresent(text -> stdio.printError(warning(text, prefix)));
                 } else if (written.contains(key)) {
                     stdio.printError(
                             warning(prefix + " loses its signature, so jobs with signers keep their files", prefix));
@@ -99,6 +103,14 @@ public final class UnsignedWrites {
                 .filter(Health::synchronised)
                 .filter(health -> health.keys().problem().isEmpty())
                 .isPresent();
+    }
+
+    /// A revert also restores the signature, whose signer the jobs may no longer list.
+    private Optional<String> otherSigner(String key, Manifest restored) {
+        return stored.previous(key)
+                .filter(replaced -> !replaced.signer().equals(restored.signer()))
+                .map(replaced -> "the restored set " + restored.prefix()
+                        + " has another signer, so jobs keep their files unless they list it");
     }
 
     private static String warning(String problem, String prefix) {
