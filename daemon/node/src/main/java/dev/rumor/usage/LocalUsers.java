@@ -146,8 +146,8 @@ public final class LocalUsers {
         Map<String, Use> uses = uses(keys, current, stopped);
         if (supportsWaves) {
             boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
-            addJobs(uses, keys, jobs(current), Use.COMMAND);
-            addJobs(uses, keys, stopped, mayReturn ? Use.COMMAND : Use.STOPPED);
+            addJobs(uses, keys, jobs(current), Use.JOB);
+            addJobs(uses, keys, stopped, mayReturn ? Use.JOB : Use.STOPPED);
         }
         return keys.stream().map(uses::get).toList();
     }

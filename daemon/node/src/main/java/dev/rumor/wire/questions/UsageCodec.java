@@ -32,8 +32,8 @@ public final class UsageCodec {
     private static final int HOST_BYTES = 32;
 
     /// The index is the code in an answer.
-    private static final List<Use> USES =
-            List.of(Use.NONE, Use.UNKNOWN, Use.READ, Use.POLL, Use.WATCH, Use.COMMAND, Use.EXPORT, Use.STOPPED);
+    private static final List<Use> USES = List.of(
+            Use.NONE, Use.UNKNOWN, Use.READ, Use.POLL, Use.WATCH, Use.COMMAND, Use.EXPORT, Use.STOPPED, Use.JOB);
 
     private static final FieldLimits LIMITS = new FieldLimits(UsageReply.getDescriptor())
             .with(UsageReply.Host.getDescriptor(), UsageReply.Host.CLIENTS_FIELD_NUMBER, MAX_ITEMS)

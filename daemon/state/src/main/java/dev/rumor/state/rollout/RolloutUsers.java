@@ -78,7 +78,7 @@ final class RolloutUsers {
         boolean hasRoles =
                 status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
         // The starter follows its equals, so that it can still report a value that cuts hosts off.
-        this.candidates = status.members().stream()
+        this.candidates = withLikelyUserFirst(status.members().stream()
                 .map(each -> candidate(each, host, hasRoles))
                 .sorted(Comparator.comparing((Candidate each) -> !each.isPresent)
                         .thenComparing(each -> !isNamed(each))
@@ -88,7 +88,7 @@ final class RolloutUsers {
                         .thenComparing(Candidate::strongest, Comparator.reverseOrder())
                         .thenComparing(each -> failures.hasNotRead(each.member.name()))
                         .thenComparing(each -> each.member.origin().equals(status.origin())))
-                .toList();
+                .toList());
         request.services()
                 .forEach(service -> membersOfServices.add(candidates.stream()
                         .filter(each ->
@@ -112,6 +112,20 @@ final class RolloutUsers {
         }
     }
 
+    /// Any job can need a new value, but the one whose current files need the most keys usually saves the [Waves].
+    private List<Candidate> withLikelyUserFirst(List<Candidate> ranked) {
+        List<Candidate> result = new ArrayList<>(ranked);
+        if (request.uses().values().stream().anyMatch(uses -> uses.contains(Use.JOB))) {
+            ranked.stream()
+                    .filter(each -> each.hasCommand && each.isAvailable() && each.checks.failing() == 0)
+                    .filter(each -> isNamed(each) == isNamed(ranked.getFirst()))
+                    .max(Comparator.comparing(each -> Collections.frequency(
+                            request.uses().getOrDefault(each.member.name(), List.of()), Use.COMMAND)))
+                    .ifPresent(best -> result.addFirst(result.remove(result.indexOf(best))));
+        }
+        return result;
+    }
+
     private boolean needsGuard(Candidate candidate, RolloutHost host) {
         Checks all = host.checks(candidate.member, List.of());
         boolean isActive = candidate.strongest.compareTo(Use.POLL) >= 0
@@ -127,7 +141,9 @@ final class RolloutUsers {
         Member member = status.member();
         List<Use> unknown = Collections.nCopies(request.changes().size(), Use.UNKNOWN);
         Checks checks = host.checks(member, request.services());
-        List<Use> answer = request.uses().getOrDefault(member.name(), unknown);
+        List<Use> answer = request.uses().getOrDefault(member.name(), unknown).stream()
+                .map(use -> use == Use.JOB ? Use.COMMAND : use)
+                .toList();
         if (Collections.max(answer) == Use.EXPORT && failures.repeatsAllValues(member.name())) {
             answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
         }

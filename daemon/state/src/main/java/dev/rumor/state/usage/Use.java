@@ -18,7 +18,9 @@ public enum Use {
     POLL,
     /// A watcher or a blocked query covers the key.
     WATCH,
-    /// A watcher runs a command for each change of the key, or the sources of a running job contain it.
+    /// The sources of a running job contain the key, but its current files do not need it.
+    JOB,
+    /// A watcher runs a command for each change of the key, or the current files of a job need it.
     COMMAND;
 
     public boolean isUser() {

@@ -123,6 +123,17 @@ class RolloutWavesTest {
     }
 
     @Test
+    void the_first_canary_is_a_host_whose_files_already_need_the_key() {
+        need("abcef");
+        uses.replaceAll((name, any) -> List.of(Use.JOB));
+        need("d", "k");
+        start(SOAK_SECONDS - 1);
+        assertThat(reached("abcdef")).containsExactly("d");
+        assertEnds(Phase.COMPLETED, Coverage.TESTED);
+        assertThat(progress("a").phase()).isEqualTo(HostPhase.HEALTHY);
+    }
+
+    @Test
     void a_bad_value_reaches_one_of_the_hosts_that_need_it() {
         need("abc");
         need("def", "k");
