@@ -55,7 +55,7 @@ final class RolloutTally {
     private final SortedMap<String, List<String>> failedGates = new TreeMap<>();
     private final BitSet tested;
     private final BitSet received = new BitSet();
-    private final JobResults jobs;
+    private final JobTally jobs;
 
     /// @param own the note of this member, which can be newer than its report
     /// @param hasDeparted see [Members#hasDeparted]
@@ -66,7 +66,7 @@ final class RolloutTally {
         this.end = rollout.end().orElse(null);
         this.soakLeftNanos = definition.soak().toNanos() - (nanos - rollout.stageNanos());
         this.tested = end == null ? rollout.testedInEarlierStages() : end.tested();
-        this.jobs = new JobResults(rollout, hosts);
+        this.jobs = new JobTally(rollout, hosts);
         boolean hasFailed = own != null && (own.step() == Step.GATE_FAILED || own.hasLeft() && rollout.isRunning());
         for (Target target : rollout.targets()) {
             Origin origin = target.origin();

@@ -6,7 +6,7 @@
 /// | [RolloutPlanner] | turns the users of the keys and the [EarlierFailures] into roles and stages |
 /// | [RolloutParticipant] | decides which staged values this member shows; only its first step waits for a commit |
 /// | [RolloutGates], [RolloutTally] | judge this member, and the reports of all |
-/// | [Waves], [JobResults] | look for a member whose jobs need a key, and conclude that none does |
+/// | [Waves], [JobTally] | look for a member whose jobs need a key, and conclude that none does |
 /// | [RolloutWriter] | derives the next write from the map, so any member can take over |
 ///
 /// The definition, each stage and each kind of end are separate entries, so concurrent writers cannot replace each

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of a [RolloutTally] that follows from the keys which the jobs of each member have not needed.
 @NullMarked
-final class JobResults {
+final class JobTally {
 
     private final Rollout rollout;
     private final List<HostProgress> hosts;
@@ -28,7 +28,7 @@ final class JobResults {
     private record Summary(UserGroups confirmed, UserGroups awaited, UserGroups lost, UserGroups withWaves) {}
 
     /// @param hosts in the order of the targets; the caller calls [#add] for each of them
-    JobResults(Rollout rollout, List<HostProgress> hosts) {
+    JobTally(Rollout rollout, List<HostProgress> hosts) {
         this.rollout = rollout;
         this.hosts = hosts;
     }
