@@ -24,9 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 record Checker(List<Machine> machines, Terminal terminal, Duration patience) {
 
     /// The restarts cause `flapping`, and `disk` depends on the computer that runs the test.
-    private static final String DOCTOR = "doctor --json --ignore=flapping --ignore=disk";
+    static final String DOCTOR = "doctor --json --ignore=flapping --ignore=disk";
 
-    private static final Duration FILE_POLL = Duration.ofMillis(100);
+    static final Duration FILE_POLL = Duration.ofMillis(100);
     private static final Duration COMMAND_POLL = Duration.ofSeconds(2);
 
     static void require(boolean condition, String format, Object... arguments) {
@@ -42,11 +42,15 @@ record Checker(List<Machine> machines, Terminal terminal, Duration patience) {
                 .untilAsserted(() -> machines.forEach(this::checkConnections));
     }
 
-    private void checkConnections(Machine machine) {
+    void checkMembers(Machine machine) {
         String members = machine.request("GET", "/v1/members");
         boolean hasAll =
                 count(members, "state", "active") >= machines.size() && count(members, "reachability", "absent") == 0;
         require(hasAll, "%s lacks a member: %s", machine, members);
+    }
+
+    private void checkConnections(Machine machine) {
+        checkMembers(machine);
         String usage = machine.request("GET", "/v1/usage?prefix=" + Model.WEB);
         require(count(usage, "kind", "command") == machines.size(), "a watcher does not connect: %s", usage);
     }
@@ -142,7 +146,7 @@ record Checker(List<Machine> machines, Terminal terminal, Duration patience) {
         eventually(COMMAND_POLL, () -> require(command.getAsBoolean(), "%s does not succeed", description));
     }
 
-    private void eventually(Duration interval, ThrowingRunnable check) {
+    void eventually(Duration interval, ThrowingRunnable check) {
         try {
             await().atMost(patience).pollInSameThread().pollInterval(interval).untilAsserted(check);
         } catch (ConditionTimeoutException timeout) {

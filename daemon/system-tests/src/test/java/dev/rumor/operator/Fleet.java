@@ -25,10 +25,10 @@ final class Fleet implements AutoCloseable {
     private int restores;
     private String cluster = "production";
 
-    Fleet(Terminal terminal) throws IOException {
+    Fleet(Terminal terminal, List<String> names) throws IOException {
         this.terminal = terminal;
         credentials = createCredentials();
-        List.of("h1", "h2").forEach(name -> machines.add(new Machine(terminal, name, credentials)));
+        names.forEach(name -> machines.add(new Machine(terminal, name, credentials)));
         deadSeed.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
@@ -41,15 +41,23 @@ final class Fleet implements AutoCloseable {
         TextFiles.write(directory.resolve("ops.token"), ops);
         TextFiles.write(directory.resolve("web.token"), terminal.runLocally(token + "--as=web --allow=metrics"));
         String access = TextFiles.read(directory.resolve("access")).orElseThrow() + "web get " + Model.WEB + "\n";
-        return new Credentials(secret, access, ops.replaceAll("(?sm).*^bearer (\\S+).*", "Bearer $1"));
+        return new Credentials(secret, access, bearerOf(ops));
+    }
+
+    static String bearerOf(String token) {
+        return token.replaceAll("(?sm).*^bearer (\\S+).*", "Bearer $1");
     }
 
     List<Machine> machines() {
         return machines;
     }
 
-    void start() {
+    void startDaemons() {
         startDaemons(seeds());
+    }
+
+    void start() {
+        startDaemons();
         machines.forEach(machine -> machine.watcher().start());
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.acceptance.Program;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.releases.Host;
 import java.net.http.HttpResponse;
@@ -30,6 +31,7 @@ final class Machine implements AutoCloseable {
     static final String ACCESS = "access";
     static final String SETTINGS = "rumor.properties";
     static final String SERVICE = "services/web.json";
+    static final String MANIFEST = ".rumor-manifest";
 
     private static final String DB_RIGHT = "web get " + Model.DB + "\n";
     private static final String BARRIER = "barrier";
@@ -66,6 +68,10 @@ final class Machine implements AutoCloseable {
 
     String address() {
         return host.address();
+    }
+
+    Program daemon() {
+        return host.daemon();
     }
 
     Watcher watcher() {
@@ -113,6 +119,10 @@ final class Machine implements AutoCloseable {
         } else {
             host.daemon().stop();
         }
+        startDaemonAgain();
+    }
+
+    void startDaemonAgain() {
         host.start(terminal.release(), options);
         editedSinceStart = false;
         awaitReady();
@@ -192,6 +202,7 @@ final class Machine implements AutoCloseable {
         request("PUT", "/v1/keys/" + BARRIER + "?wait=all&within=" + TestTimeout.OPTION);
     }
 
+    /// Omits the manifests, whose effect on the jobs is checked instead of their text.
     Map<String, String> stableKeys() {
         Map<String, String> keys = new TreeMap<>();
         request("GET", "/v1/keys?stable")
@@ -199,8 +210,17 @@ final class Machine implements AutoCloseable {
                 .map(JsonMapper.shared()::readTree)
                 .forEach(line ->
                         keys.put(line.get("key").asString(), line.get("value").asString()));
-        keys.remove(BARRIER);
+        keys.keySet().removeIf(key -> key.equals(BARRIER) || key.endsWith(MANIFEST));
         return keys;
+    }
+
+    boolean isSigned(String prefix) {
+        return request("GET", "/v1/keys?stable").contains('"' + prefix + MANIFEST + '"');
+    }
+
+    /// The HTTP status of a request that needs a valid token, but reads no key.
+    int statusFor(String bearer) {
+        return host.send("GET", "/v1/members", "", BodyHandlers.discarding(), "Authorization", bearer).statusCode();
     }
 
     /// The checks read through HTTP, which saves the start of a JVM.

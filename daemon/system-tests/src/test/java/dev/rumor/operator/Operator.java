@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /// Performs actions with random arguments. The model follows each command with exit code 0, and any other command
 /// must leave the keys as they are.
-final class Operator {
+final class Operator implements Scenario<Action> {
 
     private record Backup(String file, Model content) {}
 
@@ -64,7 +64,8 @@ final class Operator {
         checker = new Checker(fleet.machines(), terminal, patience);
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         fleet.start();
         checker.awaitConnections();
         awaitDeployable();
@@ -75,10 +76,8 @@ final class Operator {
                 "a command fails in a new cluster");
     }
 
-    /// Performs the action, and checks the fleet. Each fault then remains for the next step, or is repaired.
-    ///
-    /// @return whether the action had its intended effect
-    boolean step(Action action, long seed) {
+    @Override
+    public boolean step(Action action, long seed) {
         random.setSeed(seed);
         boolean hadEffect = perform(action);
         check();
@@ -90,13 +89,20 @@ final class Operator {
         return hadEffect;
     }
 
-    void repairAll() {
+    @Override
+    public Action ordinaryChange() {
+        return Action.SET;
+    }
+
+    @Override
+    public void repairAll() {
         fleet.machines().forEach(Machine::repair);
         replaceBadValues();
         checker.checkWatchers(model);
     }
 
-    void end() {
+    @Override
+    public void end() {
         repairAll();
         check();
         fleet.machines().forEach(this::restartDaemon);

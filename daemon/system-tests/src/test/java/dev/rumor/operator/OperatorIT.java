@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OperatorIT {
 
     private static final long SEED = Long.parseLong(System.getProperty("operator.seed", "1"));
-    private static final int STEPS = number("operator.steps", Action.values().length);
     private static final Path LAUNCHER = Checkout.ROOT.resolve(System.getProperty("operator.launcher", "rumor"));
     private static final Duration PATIENCE =
             Duration.ofSeconds(number("operator.patience", TestTimeout.LIMIT.toSeconds()));
@@ -41,58 +42,79 @@ class OperatorIT {
     private Path directory;
 
     private final Random random = new Random(SEED);
-    private final List<Action> actions = Action.shuffled(STEPS, random);
-    private final Set<Action> effective = EnumSet.noneOf(Action.class);
-    private final List<String> journal = new ArrayList<>();
+    private final Set<Object> effective = new HashSet<>();
+    private final List<String> journal = Collections.synchronizedList(new ArrayList<>());
     private int step;
     private String title;
 
     @Test
     @Timeout(value = 50, unit = TimeUnit.MINUTES)
     void eachSuccessIsTrue() throws IOException {
+        run(shuffled(Action.values()), List.of("h1", "h2"), (fleet, terminal) -> new Operator(fleet, terminal, PATIENCE));
+    }
+
+    /// With three hosts, a bad value can pass one host that does not use it, and then reach two that do.
+    @Test
+    @Timeout(value = 50, unit = TimeUnit.MINUTES)
+    void jobsHaveTheReportedFiles() throws IOException {
+        run(shuffled(JobAction.values()), List.of("h1", "h2", "h3"), (fleet, terminal) -> new JobOperator(fleet, terminal, PATIENCE));
+    }
+
+    /// Returns rounds that have each action once, so that even a short run has all of them.
+    private <A> List<A> shuffled(A[] kinds) {
+        int count = number("operator.steps", kinds.length);
+        List<A> actions = new ArrayList<>();
+        while (actions.size() < count) {
+            List<A> round = new ArrayList<>(List.of(kinds));
+            Collections.shuffle(round, random);
+            actions.addAll(round);
+        }
+        return actions.subList(0, count);
+    }
+
+    private <A> void run(List<A> actions, List<String> hosts, BiFunction<Fleet, Terminal, Scenario<A>> scenario) throws IOException {
         List<String> failures = new ArrayList<>();
         Throwable cause = null;
         do {
-            try {
-                runCluster(Files.createDirectory(directory.resolve("cluster" + failures.size())));
+            announce("start of a new cluster");
+            Path home = Files.createDirectory(directory.resolve("cluster" + failures.size()));
+            Terminal terminal = new Terminal(new Release("tested", LAUNCHER, LAUNCHER.getParent()), home, this::note);
+            try (Fleet fleet = new Fleet(terminal, hosts);
+                    Scenario<A> operator = scenario.apply(fleet, terminal)) {
+                runCluster(operator, actions);
             } catch (AssertionError | RuntimeException failure) {
                 note("FAILED: " + failure.getMessage());
                 failures.add(title + ": " + failure.getMessage());
                 cause = failure;
             }
-        } while (step < STEPS && failures.size() < MAX_FAILURES);
+        } while (step < actions.size() && failures.size() < MAX_FAILURES);
         if (cause != null) {
-            String heading = "-Doperator.seed=%d -Doperator.steps=%d, logs in %s".formatted(SEED, STEPS, directory);
+            String heading = "-Doperator.seed=%d -Doperator.steps=%d, logs in %s".formatted(SEED, actions.size(), directory);
             fail(String.join("\n\n", heading, String.join("\n", failures), String.join("\n", journal)), cause);
         }
     }
 
-    private void runCluster(Path home) throws IOException {
-        announce("start of a new cluster");
-        Terminal terminal = new Terminal(new Release("tested", LAUNCHER, LAUNCHER.getParent()), home, this::note);
-        try (Fleet fleet = new Fleet(terminal)) {
-            Operator operator = new Operator(fleet, terminal, PATIENCE);
-            operator.begin();
-            while (step < STEPS) {
-                perform(operator, actions.get(step));
-            }
-            actions.forEach(action -> requireEffect(operator, action));
-            announce("repair and restart of all machines");
-            operator.end();
+    private <A> void runCluster(Scenario<A> operator, List<A> actions) {
+        operator.begin();
+        while (step < actions.size()) {
+            perform(operator, actions.get(step));
         }
+        actions.forEach(action -> requireEffect(operator, action));
+        announce("repair and restart of all machines");
+        operator.end();
     }
 
     /// A product that refuses every command would satisfy the model. So each action must work in a repaired fleet.
-    private void requireEffect(Operator operator, Action action) {
+    private <A> void requireEffect(Scenario<A> operator, A action) {
         for (int attempt = 0; !effective.contains(action); attempt++) {
             Checker.require(attempt < MAX_ATTEMPTS, "%s never succeeds", action);
             operator.repairAll();
-            perform(operator, Action.SET);
+            perform(operator, operator.ordinaryChange());
             perform(operator, action);
         }
     }
 
-    private void perform(Operator operator, Action action) {
+    private <A> void perform(Scenario<A> operator, A action) {
         announce("step " + ++step + ", " + action);
         if (operator.step(action, random.nextLong())) {
             effective.add(action);

@@ -18,12 +18,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Runs the commands of the operator, and notes each with its result. Spaces separate the arguments, and the name
-/// of a file begins with `./`.
+/// Runs the commands of the operator, and notes each with its result. Spaces outside of single quotes separate
+/// the arguments, and the name of a file begins with `./`.
 record Terminal(Release release, Path directory, Consumer<String> journal) {
+
+    private static final Pattern ARGUMENT = Pattern.compile("(?:[^ ']|'[^']*')+");
 
     record Result(int exitCode, List<String> output, List<String> errors) {
 
@@ -40,6 +43,10 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
         journal.accept("    " + text);
     }
 
+    boolean testsThisBuild() {
+        return release.launcher().equals(Checkout.ROOT.resolve("rumor"));
+    }
+
     /// Runs a command that needs no daemon and must succeed, and returns its output.
     String runLocally(String command) {
         note("rumor " + command);
@@ -52,11 +59,14 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
 
     /// Returns a function that waits for the result.
     Supplier<Result> start(Machine machine, String command) {
-        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        List<String> arguments = new ArrayList<>();
+        ARGUMENT.matcher(command).results().forEach(each -> arguments.add(each.group().replace("'", "")));
         arguments.addAll(List.of("--node", machine.address(), "--timeout", TestTimeout.OPTION));
-        arguments.add("--token-file=./ops.token");
+        if (!command.contains("--token-file")) {
+            arguments.add("--token-file=./ops.token");
+        }
         // `restore` is not a command of the client.
-        boolean inThisJvm = release.launcher().equals(Checkout.ROOT.resolve("rumor")) && !command.startsWith("restore");
+        boolean inThisJvm = testsThisBuild() && !command.startsWith("restore");
         Supplier<Result> running = inThisJvm ? startThread(arguments) : startProcess(arguments);
         return () -> {
             note(machine + ": rumor " + command);

@@ -1,0 +1,21 @@
+package dev.rumor.operator;
+
+/// The kinds of steps of a [JobOperator].
+enum JobAction {
+    DEPLOY,
+    DEPLOY_BAD_VALUE,
+    DEPLOY_BAD_VALUE_FOR_ZONE,
+    IMPORT,
+    WRITE_WITHOUT_SIGNATURE,
+    UNDO,
+    SIGN_WITH_UNKNOWN_TOKEN,
+    REPLACE_SIGNER,
+    SIGN_OUTER_PREFIX,
+    SIGN_PART_OF_OUTER_PREFIX,
+    REVOKE_GRANT,
+    EXPIRE_GRANT,
+    KILL_JOB,
+    KILL_DAEMON,
+    KILL_DURING_DEPLOYMENT,
+    CHANGE_FILE_BY_HAND
+}
