@@ -8,6 +8,7 @@ import dev.rumor.operator.JobHost.Fault;
 import dev.rumor.operator.Terminal.Result;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -17,17 +18,31 @@ import tools.jackson.databind.json.JsonMapper;
 /// of the violated one.
 final class JobChecker {
 
-    private static final Duration COMMAND_POLL = Duration.ofSeconds(1);
-
     private final List<JobHost> hosts;
     private final Terminal terminal;
     private final Checker checker;
     private final List<Map<String, String>> signedSets = new ArrayList<>();
+    private final Map<String, Map<String, String>> keysByMessage = new HashMap<>();
+    private final Duration commandPoll;
+    private final boolean knowsJobs;
 
     JobChecker(List<JobHost> hosts, Terminal terminal, Checker checker) {
         this.hosts = hosts;
         this.terminal = terminal;
         this.checker = checker;
+        // Each command of another build starts a JVM.
+        commandPoll = Duration.ofMillis(terminal.testsThisBuild() ? 500 : 3_000);
+        knowsJobs = terminal.testsThisBuild() || terminal.runLocally("deploy --help").contains("handled");
+    }
+
+    /// Releases before 0.6 have neither `--wait handled` nor `rumor consumers`. They must fail for their results, not
+    /// for an unknown option.
+    boolean knowsJobs() {
+        return knowsJobs;
+    }
+
+    void noteMessage(String message, Map<String, String> keys) {
+        keysByMessage.put(message, keys);
     }
 
     /// Permits programs to get these keys.
@@ -68,7 +83,7 @@ final class JobChecker {
         checkProcesses();
         checker.eventually(FILE_POLL, () -> working().forEach(host -> checkHost(host, keys, invariant)));
         JobHost host = working().getFirst();
-        checker.eventually(COMMAND_POLL, () -> {
+        checker.eventually(commandPoll, () -> {
             Result result = terminal.run(host.machine(), "apply " + host.freshJob() + " --dry-run");
             require(result.succeeded(), "%s: a new host would get no files: %s", invariant, result.errors());
         });
@@ -126,7 +141,7 @@ final class JobChecker {
     /// `rumor doctor` names the job of each host with wrong files. If the keys are signed, it names no job that
     /// works, and says "ok" if all work.
     void checkDoctor(Map<String, String> keys, boolean areSigned, Machine asked) {
-        checker.eventually(COMMAND_POLL, () -> {
+        checker.eventually(commandPoll, () -> {
             Result result = terminal.run(asked, Checker.DOCTOR);
             JsonNode report = result.lastJson();
             report.path("findings").forEach(finding -> terminal.note("  " + finding));
@@ -146,6 +161,28 @@ final class JobChecker {
         return report.path("findings").valueStream()
                 .anyMatch(finding -> finding.path("member").asString("").equals(host.toString())
                         && finding.path("message").asString().contains(JobHost.JOB));
+    }
+
+    /// `rumor consumers` lists each job once, also a stopped one, and claims no version that a program lacks.
+    void checkConsumers(Map<String, String> keys, Machine asked) {
+        if (knowsJobs) {
+            checker.eventually(commandPoll, () -> {
+                JsonNode jobs = terminal.run(asked, "consumers --json").lastJson().path("jobs");
+                List<String> listed = jobs.findValuesAsString("host").stream().sorted().toList();
+                require(listed.equals(hosts.stream().map(JobHost::toString).toList()), "unknown job: %s", jobs);
+                jobs.forEach(job -> checkListed(job, hosts.get(listed.indexOf(job.path("host").asString())), keys));
+            });
+        }
+    }
+
+    private void checkListed(JsonNode job, JobHost host, Map<String, String> keys) {
+        Map<String, String> claimed = keysByMessage.get(job.path("installed").path("message").asString(""));
+        require(claimed != null || !host.works(), "unknown version: consumers lists %s", job);
+        boolean isTrue = claimed == null || host.filesFor(claimed).equals(host.loaded());
+        require(isTrue, "false version: %s has loaded '%s', but consumers lists %s", host, host.loaded(), job);
+        if (!job.path("needs_attention").asBoolean()) {
+            checkHost(host, keys, "false version: consumers lists " + job);
+        }
     }
 
     void awaitAccepted(Grant grant) {

@@ -26,19 +26,20 @@ final class JobCommands {
         UNDO
     }
 
+    enum Wait {
+        NONE,
+        FOR_ALL,
+        IN_VAIN
+    }
+
     /// @param keys all keys after the command
-    /// @param waits whether the command has `--wait handled`
-    record Change(String command, Kind kind, Map<String, String> keys, boolean waits) {}
+    record Change(String command, Kind kind, Map<String, String> keys, Wait waits) {}
 
     private final List<JobHost> hosts;
     private final Terminal terminal;
     private final Model model;
     private final Checker keyChecker;
     private final JobChecker checker;
-
-    /// Releases before 0.6 have no `--wait handled`. They must fail for their results, not for an unknown option.
-    private final boolean knowsJobs;
-
     private int counter;
 
     JobCommands(List<JobHost> hosts, Terminal terminal, Model model, Checker keyChecker, JobChecker checker) {
@@ -47,7 +48,6 @@ final class JobCommands {
         this.model = model;
         this.keyChecker = keyChecker;
         this.checker = checker;
-        knowsJobs = terminal.testsThisBuild() || terminal.runLocally("deploy --help").contains("handled");
     }
 
     /// A new cluster accepts deployments and grants when its version has risen.
@@ -74,7 +74,7 @@ final class JobCommands {
         Map<String, String> keys = commit.applyTo(model.keys());
         checker.noteSigned(keys);
         String command = "%s %s --sign --token-file=./%s".formatted(verb, checkOut(prefix, commit.files()), signer.file());
-        return new Change(command + (prunes ? " --prune" : "") + message(), kind, keys, false);
+        return change(command + (prunes ? " --prune" : ""), kind, keys);
     }
 
     /// Writes the directory, and returns the arguments that name it.
@@ -87,26 +87,33 @@ final class JobCommands {
     }
 
     Change set(String key, String value) {
-        return new Change("set " + key + " " + value + message(), Kind.WRITE, model.afterSet(key, value), false);
+        return change("set " + key + " " + value, Kind.WRITE, model.afterSet(key, value));
     }
 
     Change revert(String key) {
-        return new Change("revert " + key + message(), Kind.WRITE, model.afterRevert(key), false);
+        return change("revert " + key, Kind.WRITE, model.afterRevert(key));
     }
 
     Change undoLast() {
         Deployment last = model.deployments().getLast();
-        return new Change("rollout undo " + last.id() + message(), Kind.UNDO, model.afterUndo(last), false);
+        return change("rollout undo " + last.id(), Kind.UNDO, model.afterUndo(last));
     }
 
-    private String message() {
-        return " --message=change" + ++counter;
+    private Change change(String command, Kind kind, Map<String, String> keys) {
+        String message = "change" + ++counter;
+        checker.noteMessage(message, keys);
+        return new Change(command + " --message=" + message, kind, keys, Wait.NONE);
     }
 
-    /// @param canSucceed false if the command would wait for its whole timeout
+    /// Adds `--wait handled`.
+    ///
+    /// @param canSucceed whether all jobs can apply the change
     Change waiting(Change change, boolean canSucceed) {
-        String option = " --wait=handled --within=" + (canSucceed ? TestTimeout.OPTION : "2s");
-        return knowsJobs ? new Change(change.command() + option, change.kind(), change.keys(), true) : change;
+        if (!checker.knowsJobs()) {
+            return change;
+        }
+        String command = change.command() + " --wait=handled --within=" + (canSucceed ? TestTimeout.OPTION : "1s");
+        return new Change(command, change.kind(), change.keys(), canSucceed ? Wait.FOR_ALL : Wait.IN_VAIN);
     }
 
     /// Returns whether the cluster has stored the change.
@@ -118,7 +125,7 @@ final class JobCommands {
     Result execute(Machine asked, Change change) {
         Result result = terminal.run(asked, change.command());
         require(result.exitCode() != 2, "invalid command line: %s", result.errors());
-        if (result.succeeded() && change.waits()) {
+        if (result.succeeded() && change.waits() != Wait.NONE) {
             checker.checkHandled(change.keys());
         }
         if (result.succeeded() && change.kind() == Kind.DEPLOYMENT) {
@@ -132,7 +139,9 @@ final class JobCommands {
     boolean accept(Change change, Result result) {
         hosts.forEach(host -> host.machine().awaitReplication());
         Map<String, String> stored = hosts.getFirst().machine().stableKeys();
-        boolean isStored = result.succeeded() || change.waits() && stored.equals(change.keys());
+        boolean isStored = result.succeeded() || change.waits() != Wait.NONE && stored.equals(change.keys());
+        boolean isFalseAlarm = isStored && !result.succeeded() && change.waits() == Wait.FOR_ALL;
+        require(!isFalseAlarm, "false alarm: all jobs work, but the change is not handled: %s", result);
         if (isStored && change.kind() == Kind.DEPLOYMENT) {
             model.deploy(rolloutOf(result).path("id").asString(""), new Commit(change.keys(), Set.of(), true));
         } else if (isStored) {
@@ -147,12 +156,10 @@ final class JobCommands {
 
     /// The last state of the rollout in the output of `deploy`.
     private JsonNode rolloutOf(Result result) {
-        JsonNode rollout = result.output().reversed().stream()
+        return result.output().reversed().stream()
                 .map(JsonMapper.shared()::readTree)
                 .filter(line -> line.has("id"))
                 .findFirst()
                 .orElseGet(JsonMapper.shared()::missingNode);
-        terminal.note("  " + rollout);
-        return rollout;
     }
 }

@@ -101,6 +101,7 @@ final class JobOperator implements Scenario<JobAction> {
 
     private void checkReports(boolean areKeysSigned) {
         checker.checkDoctor(model.keys(), areKeysSigned, anyMachine());
+        checker.checkConsumers(model.keys(), anyMachine());
         checker.checkSeenSets();
         checker.checkContained(badValues);
     }
