@@ -100,7 +100,7 @@ class OperatorIT {
             perform(operator, actions.get(step));
         }
         actions.forEach(action -> requireEffect(operator, action));
-        announce("repair and restart of all machines");
+        announce("repair of all machines");
         operator.end();
     }
 
