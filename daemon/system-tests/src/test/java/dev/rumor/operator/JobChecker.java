@@ -32,7 +32,8 @@ final class JobChecker {
         this.checker = checker;
         // Each command of another build starts a JVM.
         commandPoll = Duration.ofMillis(terminal.testsThisBuild() ? 500 : 3_000);
-        knowsJobs = terminal.testsThisBuild() || terminal.runLocally("deploy --help").contains("handled");
+        knowsJobs = terminal.testsThisBuild()
+                || terminal.runLocally("deploy --help").contains("handled");
     }
 
     /// Releases before 0.6 have neither `--wait handled` nor `rumor consumers`. They must fail for their results, not
@@ -64,7 +65,8 @@ final class JobChecker {
     private void checkConnections(Machine machine) {
         checker.checkMembers(machine);
         JsonNode usage = JsonMapper.shared().readTree(machine.request("GET", "/v1/usage?prefix=" + Site.BASE));
-        List<String> connected = usage.path("hosts").valueStream()
+        List<String> connected = usage.path("hosts")
+                .valueStream()
                 .filter(each -> each.findValuesAsString("kind").contains("command"))
                 .map(each -> each.path("name").asString())
                 .toList();
@@ -96,7 +98,8 @@ final class JobChecker {
 
     /// A completed deployment calls a host healthy only if the host has the keys. This check grants no time.
     void checkHealthyHosts(JsonNode rollout, Map<String, String> keys) {
-        List<String> healthy = rollout.path("hosts").valueStream()
+        List<String> healthy = rollout.path("hosts")
+                .valueStream()
                 .filter(each -> each.path("state").asString().equals("healthy"))
                 .map(each -> each.path("name").asString())
                 .toList();
@@ -158,7 +161,8 @@ final class JobChecker {
     }
 
     private static boolean namesJob(JsonNode report, JobHost host) {
-        return report.path("findings").valueStream()
+        return report.path("findings")
+                .valueStream()
                 .anyMatch(finding -> finding.path("member").asString("").equals(host.toString())
                         && finding.path("message").asString().contains(JobHost.JOB));
     }
@@ -167,16 +171,20 @@ final class JobChecker {
     void checkConsumers(Map<String, String> keys, Machine asked) {
         if (knowsJobs) {
             checker.eventually(commandPoll, () -> {
-                JsonNode jobs = terminal.run(asked, "consumers --json").lastJson().path("jobs");
-                List<String> listed = jobs.findValuesAsString("host").stream().sorted().toList();
+                JsonNode jobs =
+                        terminal.run(asked, "consumers --json").lastJson().path("jobs");
+                List<String> listed =
+                        jobs.findValuesAsString("host").stream().sorted().toList();
                 require(listed.equals(hosts.stream().map(JobHost::toString).toList()), "unknown job: %s", jobs);
-                jobs.forEach(job -> checkListed(job, hosts.get(listed.indexOf(job.path("host").asString())), keys));
+                jobs.forEach(job -> checkListed(
+                        job, hosts.get(listed.indexOf(job.path("host").asString())), keys));
             });
         }
     }
 
     private void checkListed(JsonNode job, JobHost host, Map<String, String> keys) {
-        Map<String, String> claimed = keysByMessage.get(job.path("installed").path("message").asString(""));
+        Map<String, String> claimed =
+                keysByMessage.get(job.path("installed").path("message").asString(""));
         require(claimed != null || !host.works(), "unknown version: consumers lists %s", job);
         boolean isTrue = claimed == null || host.filesFor(claimed).equals(host.loaded());
         require(isTrue, "false version: %s has loaded '%s', but consumers lists %s", host, host.loaded(), job);
@@ -200,7 +208,13 @@ final class JobChecker {
     private void checkStatus(Grant grant, int expected) {
         for (JobHost host : hosts) {
             int status = host.machine().statusFor(grant.bearer());
-            require(status == expected, "wrong access: %s answers %s with %d, not %d", host, grant.name(), status, expected);
+            require(
+                    status == expected,
+                    "wrong access: %s answers %s with %d, not %d",
+                    host,
+                    grant.name(),
+                    status,
+                    expected);
         }
     }
 }

@@ -55,7 +55,8 @@ final class JobCommands {
         await().pollInSameThread().untilAsserted(() -> hosts.forEach(host -> keyChecker.checkMembers(host.machine())));
         String command = "deploy " + checkOut(APP, Site.FIRST_KEYS) + " --dry-run";
         for (JobHost host : hosts) {
-            keyChecker.awaitSuccess("a dry run", () -> terminal.run(host.machine(), command).succeeded());
+            keyChecker.awaitSuccess(
+                    "a dry run", () -> terminal.run(host.machine(), command).succeeded());
         }
     }
 
@@ -69,11 +70,13 @@ final class JobCommands {
         return signed("import", Kind.WRITE, prefix, files, signer, true);
     }
 
-    private Change signed(String verb, Kind kind, String prefix, Map<String, String> files, Grant signer, boolean prunes) {
+    private Change signed(
+            String verb, Kind kind, String prefix, Map<String, String> files, Grant signer, boolean prunes) {
         Commit commit = new Commit(Model.select(files, prefix), prefix.equals(APP) ? Set.of() : Set.of(DB), prunes);
         Map<String, String> keys = commit.applyTo(model.keys());
         checker.noteSigned(keys);
-        String command = "%s %s --sign --token-file=./%s".formatted(verb, checkOut(prefix, commit.files()), signer.file());
+        String command =
+                "%s %s --sign --token-file=./%s".formatted(verb, checkOut(prefix, commit.files()), signer.file());
         return change(command + (prunes ? " --prune" : ""), kind, keys);
     }
 

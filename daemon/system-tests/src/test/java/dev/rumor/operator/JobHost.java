@@ -124,7 +124,9 @@ final class JobHost implements AutoCloseable {
     }
 
     private long reloads() {
-        return process.errorLines().stream().filter(line -> line.contains("SIGHUP")).count();
+        return process.errorLines().stream()
+                .filter(line -> line.contains("SIGHUP"))
+                .count();
     }
 
     void killAtNextReload(Program victim) {
@@ -150,7 +152,8 @@ final class JobHost implements AutoCloseable {
     void openInstalledFile() {
         terminal.note(this + ": let all users read an installed file");
         try {
-            Files.setPosixFilePermissions(directory.resolve("live/site.conf"), PosixFilePermissions.fromString("rw-r--r--"));
+            Files.setPosixFilePermissions(
+                    directory.resolve("live/site.conf"), PosixFilePermissions.fromString("rw-r--r--"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -187,7 +190,8 @@ final class JobHost implements AutoCloseable {
     /// Whether `site.conf` exists, and has the mode of the job.
     boolean isPrivate() {
         try {
-            return Files.getPosixFilePermissions(directory.resolve("live/site.conf")).equals(PosixFilePermissions.fromString("rw-------"));
+            return Files.getPosixFilePermissions(directory.resolve("live/site.conf"))
+                    .equals(PosixFilePermissions.fromString("rw-------"));
         } catch (IOException missing) {
             return false;
         }

@@ -171,7 +171,8 @@ final class JobOperator implements Scenario<JobAction> {
     }
 
     private boolean deployBadValueForZone() {
-        return !deploy(commitWith(Map.of(Site.CACHE, "on", Site.sizeOf(SMALL_ZONE), newValue(), Site.sizeOf(LARGE_ZONE), badValue())));
+        return !deploy(commitWith(
+                Map.of(Site.CACHE, "on", Site.sizeOf(SMALL_ZONE), newValue(), Site.sizeOf(LARGE_ZONE), badValue())));
     }
 
     private boolean writeWithoutSignature() {
@@ -216,11 +217,13 @@ final class JobOperator implements Scenario<JobAction> {
     private Signer newSigner() {
         Grant grant = Grant.create(terminal, anyMachine(), "ci" + ++counter, "deploy " + APP + " set " + APP);
         checker.awaitAccepted(grant);
-        return new Signer(grant, terminal.runLocally("token --public-key=" + grant.file()).strip());
+        return new Signer(
+                grant, terminal.runLocally("token --public-key=" + grant.file()).strip());
     }
 
     private void trust(Signer... signers) {
-        terminal.note("the jobs now list the signers " + Stream.of(signers).map(each -> each.grant().name()).toList());
+        terminal.note("the jobs now list the signers "
+                + Stream.of(signers).map(each -> each.grant().name()).toList());
         for (JobHost host : hosts) {
             host.writeJob(Stream.of(signers).map(Signer::publicKey).toList());
             if (host.fault() != Fault.KILLED) {
@@ -318,7 +321,8 @@ final class JobOperator implements Scenario<JobAction> {
         host.killAtNextReload(victim);
         Change change = deployment(nextCommit());
         Machine asked = otherThan(host);
-        CompletableFuture<Result> running = CompletableFuture.supplyAsync(() -> commands.execute(asked, change), Thread.ofPlatform().daemon()::start);
+        CompletableFuture<Result> running = CompletableFuture.supplyAsync(
+                () -> commands.execute(asked, change), Thread.ofPlatform().daemon()::start);
         await("the kill").until(() -> !victim.isAlive() || running.isDone());
         boolean isKilled = host.cancelKill();
         victim.close();
@@ -337,7 +341,8 @@ final class JobOperator implements Scenario<JobAction> {
         repairAll();
         JobHost host = any(hosts);
         host.setFault(Fault.CHANGED_BY_HAND);
-        any(List.<Runnable>of(host::editInstalledFile, host::editLocalFile, host::openInstalledFile)).run();
+        any(List.<Runnable>of(host::editInstalledFile, host::editLocalFile, host::openInstalledFile))
+                .run();
         check();
         repair(host);
         return true;
@@ -363,7 +368,8 @@ final class JobOperator implements Scenario<JobAction> {
     }
 
     private Machine otherThan(JobHost host) {
-        return any(fleet.machines().stream().filter(each -> each != host.machine()).toList());
+        return any(
+                fleet.machines().stream().filter(each -> each != host.machine()).toList());
     }
 
     private <T> T any(List<T> choices) {

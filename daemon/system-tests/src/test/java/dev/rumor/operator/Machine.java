@@ -220,7 +220,8 @@ final class Machine implements AutoCloseable {
 
     /// The HTTP status of a request that needs a valid token, but reads no key.
     int statusFor(String bearer) {
-        return host.send("GET", "/v1/members", "", BodyHandlers.discarding(), "Authorization", bearer).statusCode();
+        return host.send("GET", "/v1/members", "", BodyHandlers.discarding(), "Authorization", bearer)
+                .statusCode();
     }
 
     /// The checks read through HTTP, which saves the start of a JVM.

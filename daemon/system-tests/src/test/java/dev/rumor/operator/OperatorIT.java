@@ -50,14 +50,20 @@ class OperatorIT {
     @Test
     @Timeout(value = 50, unit = TimeUnit.MINUTES)
     void eachSuccessIsTrue() throws IOException {
-        run(shuffled(Action.values()), List.of("h1", "h2"), (fleet, terminal) -> new Operator(fleet, terminal, PATIENCE));
+        run(
+                shuffled(Action.values()),
+                List.of("h1", "h2"),
+                (fleet, terminal) -> new Operator(fleet, terminal, PATIENCE));
     }
 
     /// With three hosts, a bad value can pass one host that does not use it, and then reach two that do.
     @Test
     @Timeout(value = 50, unit = TimeUnit.MINUTES)
     void jobsHaveTheReportedFiles() throws IOException {
-        run(shuffled(JobAction.values()), List.of("h1", "h2", "h3"), (fleet, terminal) -> new JobOperator(fleet, terminal, PATIENCE));
+        run(
+                shuffled(JobAction.values()),
+                List.of("h1", "h2", "h3"),
+                (fleet, terminal) -> new JobOperator(fleet, terminal, PATIENCE));
     }
 
     /// Returns rounds that have each action once, so that even a short run has all of them.
@@ -72,7 +78,8 @@ class OperatorIT {
         return actions.subList(0, count);
     }
 
-    private <A> void run(List<A> actions, List<String> hosts, BiFunction<Fleet, Terminal, Scenario<A>> scenario) throws IOException {
+    private <A> void run(List<A> actions, List<String> hosts, BiFunction<Fleet, Terminal, Scenario<A>> scenario)
+            throws IOException {
         List<String> failures = new ArrayList<>();
         Throwable cause = null;
         do {
@@ -89,7 +96,8 @@ class OperatorIT {
             }
         } while (step < actions.size() && failures.size() < MAX_FAILURES);
         if (cause != null) {
-            String heading = "-Doperator.seed=%d -Doperator.steps=%d, logs in %s".formatted(SEED, actions.size(), directory);
+            String heading =
+                    "-Doperator.seed=%d -Doperator.steps=%d, logs in %s".formatted(SEED, actions.size(), directory);
             fail(String.join("\n\n", heading, String.join("\n", failures), String.join("\n", journal)), cause);
         }
     }

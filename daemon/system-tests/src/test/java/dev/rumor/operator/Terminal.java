@@ -60,7 +60,9 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
     /// Returns a function that waits for the result.
     Supplier<Result> start(Machine machine, String command) {
         List<String> arguments = new ArrayList<>();
-        ARGUMENT.matcher(command).results().forEach(each -> arguments.add(each.group().replace("'", "")));
+        ARGUMENT.matcher(command)
+                .results()
+                .forEach(each -> arguments.add(each.group().replace("'", "")));
         arguments.addAll(List.of("--node", machine.address(), "--timeout", TestTimeout.OPTION));
         if (!command.contains("--token-file")) {
             arguments.add("--token-file=./ops.token");
