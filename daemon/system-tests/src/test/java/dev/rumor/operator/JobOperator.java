@@ -7,6 +7,7 @@ import static dev.rumor.operator.Model.WEB;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
+import dev.rumor.node.TestTimeout;
 import dev.rumor.operator.JobCommands.Change;
 import dev.rumor.operator.JobHost.Fault;
 import dev.rumor.operator.Terminal.Result;
@@ -195,11 +196,12 @@ final class JobOperator implements Scenario<JobAction> {
 
     /// A repeated commit changes only the signature.
     private boolean signWithUnknownToken() {
-        Map<String, String> commit = random.nextInt(3) == 0 ? nextCommit() : model.keys();
-        return !run(commands.deploy(signedPrefix(), commit, newSigner().grant(), true));
+        Grant unknown = newSigner().grant();
+        return !run(commands.deploy(signedPrefix(), model.keys(), unknown, true))
+                && !run(commands.deploy(signedPrefix(), nextCommit(), unknown, true));
     }
 
-    /// The jobs accept both signers until the new one has deployed. The operator may then regret that deployment.
+    /// The jobs accept both signers until the new one has deployed. The operator then regrets that deployment.
     private boolean replaceSigner() {
         Signer old = signer;
         signer = newSigner();
@@ -208,7 +210,7 @@ final class JobOperator implements Scenario<JobAction> {
         require(isDeployed || run(importOf(nextCommit())), "the new signer cannot import");
         trust(signer);
         revoke(old.grant());
-        if (isDeployed && random.nextInt(3) > 0) {
+        if (isDeployed) {
             run(commands.undoLast());
         }
         return isDeployed;
@@ -248,7 +250,7 @@ final class JobOperator implements Scenario<JobAction> {
     /// Another pipeline deploys a file that no job uses. A refusal protects the files of the jobs too.
     private boolean signPartOfOuterPrefix() {
         if (signedPrefix().equals(APP)) {
-            requireSuccess("delete " + APP + Machine.MANIFEST + " --wait=all --within=5m");
+            requireSuccess("delete " + APP + Machine.MANIFEST + " --wait=all --within=" + TestTimeout.OPTION);
             require(run(commands.importSet(WEB, model.keys(), signer.grant())), "cannot sign the inner prefix again");
             check();
         }
