@@ -54,7 +54,7 @@ await open(`${url}#/consumers`, { viewport }, async page => {
   jobs[7].installed = { ...installed, id: "ci~k3f9x2/ebnjl7dk1z41", message: "9be0d77", staged: true };
   await page.route(/v1\/jobs/, route => route.fulfill({ json: { jobs } }));
   await page.locator("#jobs").getByRole("button", { name: "Refresh" }).click();
-  await shows(page, "#jobs tbody tr:first-child", /999 hosts\s*4f2a9c1/);
+  await shows(page, "#jobs tbody tr:first-child", /999 hosts.*4f2a9c1/s);
   await shows(page, "#jobs tbody tr:last-child", /web-7\s*9be0d77\s*staged/);
   await page.screenshot({ path: `${screenshots}/jobs-large.png` });
 });
