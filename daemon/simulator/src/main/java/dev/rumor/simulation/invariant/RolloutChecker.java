@@ -88,6 +88,14 @@ public final class RolloutChecker implements SimulationObserver {
             this.audience = audience;
             this.tolerated = request.tolerated();
         }
+
+        int stageOf(Origin member) {
+            return Objects.requireNonNull(stages.get(member));
+        }
+
+        boolean hasNotNeeded(Origin member, String key) {
+            return unneeded.getOrDefault(member, List.of()).contains(key);
+        }
     }
 
     private final Simulation simulation;
@@ -214,19 +222,18 @@ public final class RolloutChecker implements SimulationObserver {
             return;
         }
         rollout.showing.forEach((host, exposure) -> noteHealth(host, rollout, exposure));
-        int stage = rollout.stages.get(member);
+        int stage = rollout.stageOf(member);
         for (String key : rollout.audience.commandKeys(member)) {
             List<Integer> passed = rollout.unneeded.keySet().stream()
-                    .filter(each -> rollout.unneeded.get(each).contains(key))
-                    .map(rollout.stages::get)
+                    .filter(each -> rollout.hasNotNeeded(each, key))
+                    .map(rollout::stageOf)
                     .toList();
             if (!rollout.tested.contains(key) && passed.stream().anyMatch(each -> each < stage)) {
                 List<Origin> atRisk = rollout.showing.values().stream()
                         .map(Exposure::member)
-                        .filter(each -> rollout.stages.get(each) == stage && !departed.contains(each))
+                        .filter(each -> rollout.stageOf(each) == stage && !departed.contains(each))
                         .filter(each -> rollout.audience.commandKeys(each).contains(key))
-                        .filter(each ->
-                                !rollout.unneeded.getOrDefault(each, List.of()).contains(key))
+                        .filter(each -> !rollout.hasNotNeeded(each, key))
                         .toList();
                 int before = Collections.frequency(passed, stage) + rollout.tolerated;
                 Violation.unless(
@@ -326,7 +333,7 @@ public final class RolloutChecker implements SimulationObserver {
     private boolean isUnneeded(String key, Model rollout) {
         List<Boolean> results = awaited(rollout, Integer.MAX_VALUE).stream()
                 .filter(each -> rollout.audience.commandKeys(each).contains(key))
-                .map(each -> rollout.unneeded.getOrDefault(each, List.of()).contains(key))
+                .map(each -> rollout.hasNotNeeded(each, key))
                 .toList();
         return results.contains(true) && Collections.frequency(results, false) <= rollout.tolerated;
     }
