@@ -30,7 +30,8 @@ public final class JobMessages {
                 .addAllSigners(first(job.signers(), JobReport.MAX_ITEMS))
                 .setCursor(job.result().cursor())
                 .setFailure(job.result().failure())
-                .setBehind(job.result().isBehind());
+                .setBehind(job.result().isBehind())
+                .setOmitsInstances(job.result().omitsInstances());
         job.result()
                 .installed()
                 .ifPresent(write -> report.getInstalledBuilder()

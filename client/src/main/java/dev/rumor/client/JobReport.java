@@ -20,9 +20,15 @@ public record JobReport(String file, String directory, List<String> prefixes, Li
     /// @param cursor of the attempted keys; empty before the first attempt, and if the job cannot run
     /// @param failure empty if the job has applied these keys
     /// @param isBehind whether the job has received newer keys
-    public record Result(String cursor, String failure, Optional<Write> installed, boolean isBehind) {
+    /// @param omitsInstances whether the job has a problem that does not concern its keys
+    public record Result(
+            String cursor, String failure, Optional<Write> installed, boolean isBehind, boolean omitsInstances) {
 
-        public static final Result NONE = new Result("", "", Optional.empty(), false);
+        public static final Result NONE = of("", "");
+
+        public static Result of(String cursor, String failure) {
+            return new Result(cursor, failure, Optional.empty(), false, false);
+        }
     }
 
     /// The newest write of the keys from which the installed files were made.

@@ -131,6 +131,15 @@ class JobCommandsTest {
     }
 
     @Test
+    void theProcessesOfAJobCanHaveDifferentSources() {
+        try (TestJob replica = new TestJob(n2, "web", "new/")) {
+            replica.succeed();
+            await().until(() -> run(n1, "set new/a 1" + HANDLED).code() == 0);
+            assertHandled("set web/a 2");
+        }
+    }
+
+    @Test
     void onlyTheJobsOfTheKeysCount() {
         second.close();
         try (TestJob other = new TestJob(n1, "db", "db/")) {

@@ -30,7 +30,12 @@ public final class JobMapper {
                 report.getDirectory(),
                 List.copyOf(report.getPrefixesList()),
                 List.copyOf(report.getSignersList()),
-                new JobReport.Result(report.getCursor(), report.getFailure(), installed, report.getBehind()));
+                new JobReport.Result(
+                        report.getCursor(),
+                        report.getFailure(),
+                        installed,
+                        report.getBehind(),
+                        report.getOmitsInstances()));
     }
 
     public static JobFiles fromProtobuf(RetainJobsRequest request) {

@@ -107,8 +107,10 @@ public final class LocalConsumers implements LogHolder {
             if (existing == null) {
                 return create(options, client).thenCompose(created -> connect(created, created.entry(), client));
             }
-            checkOwner(existing, client);
-            ConsumerEntry entry = existing.entry().with(options);
+            if (!isSameJob(existing, options)) {
+                checkOwner(existing, client);
+            }
+            ConsumerEntry entry = existing.entry().with(client.name(), options);
             if (entry.equals(existing.entry())) {
                 return connect(existing, entry, client);
             }
@@ -140,6 +142,14 @@ public final class LocalConsumers implements LogHolder {
                 throw new NodeException(ErrorCode.NOT_READY, "cannot save the consumer: " + problem);
             }
         });
+    }
+
+    /// The consumer of a job file continues with a new token, which may read the same topics.
+    private static boolean isSameJob(LocalConsumer consumer, ConsumerOptions options) {
+        return !options.file().isEmpty()
+                && options.file().equals(consumer.entry().file())
+                && options.topics().equals(consumer.entry().topics())
+                && consumer.status("").state() == ConsumerStatus.State.STOPPED;
     }
 
     private static void checkOwner(LocalConsumer consumer, ConsumerClient client) {

@@ -40,7 +40,7 @@ record JobAnswers(String self, LocalJobs local, KeyWatchers watchers, Supplier<J
         Answer answer = job.result(cursor -> current.contains(cursor, after));
         boolean isFinal = ConsumerMessages.resultState(answer.state()).isFinal();
         if (!isFinal && job.isWatching() && current.has(after)) {
-            job.entry().prefixes().stream().limit(1).forEach(watchers::renewCursorsOfJobs);
+            watchers.renewCursorsOfJobs(job.entry().prefixes());
         }
         return answer;
     }

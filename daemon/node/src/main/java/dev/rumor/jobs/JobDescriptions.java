@@ -47,12 +47,23 @@ final class JobDescriptions {
                 rights.name(),
                 ShortText.first(report.file(), MAX_PATH_CHARACTERS),
                 ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
-                fits(prefixes) ? List.copyOf(prefixes) : List.of(common(prefixes)),
+                limit(prefixes),
                 Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)));
     }
 
-    private static String common(SortedSet<String> prefixes) {
-        return ShortText.first(JobMessages.commonFolder(prefixes.first(), prefixes.last()), MAX_PATH_CHARACTERS);
+    /// The last entry, with the prefixes of all.
+    static JobEntry union(List<JobEntry> entries) {
+        SortedSet<String> prefixes = new TreeSet<>();
+        entries.forEach(each -> prefixes.addAll(each.prefixes()));
+        JobEntry last = entries.getLast();
+        return new JobEntry(last.name(), last.client(), last.file(), last.directory(), limit(prefixes), last.signers());
+    }
+
+    private static List<String> limit(SortedSet<String> prefixes) {
+        return fits(prefixes)
+                ? List.copyOf(prefixes)
+                : List.of(ShortText.first(
+                        JobMessages.commonFolder(prefixes.first(), prefixes.last()), MAX_PATH_CHARACTERS));
     }
 
     private static boolean fits(Collection<String> texts) {

@@ -28,8 +28,9 @@ final class LocalJob {
 
     private static final int MAX_TEXT_CHARACTERS = 300;
 
+    /// @param entry as this connection describes the job
     /// @param isWatching see [JobConnection#watching]
-    record Report(JobReport.Result result, String problem, boolean isWatching, long nanos) {}
+    record Report(JobEntry entry, JobReport.Result result, String problem, boolean isWatching, long nanos) {}
 
     private final Map<JobConnection, Report> reports = new LinkedHashMap<>();
     private final LongSupplier nanos;
@@ -53,10 +54,13 @@ final class LocalJob {
         return entry;
     }
 
-    void update(JobEntry newest, JobConnection connection, Report report) {
+    /// The processes of a job can have different sources, for example during a rolling update.
+    void update(JobConnection connection, Report report) {
+        reports.put(connection, report);
+        JobEntry newest = JobDescriptions.union(
+                reports.values().stream().map(Report::entry).toList());
         installed = installed.filter(_ -> newest.prefixes().equals(entry.prefixes()));
         entry = newest;
-        reports.put(connection, report);
         refusal = report.result().cursor().isEmpty() ? refusal : "";
     }
 
@@ -157,6 +161,9 @@ final class LocalJob {
                         : result(ConsumerResult.State.FAILING, "failing: " + failure);
             } else if (!failure.isEmpty()) {
                 return result(ConsumerResult.State.FAILED, "failed: " + failure);
+            } else if (!each.problem().isEmpty() && !each.result().omitsInstances()) {
+                // The job has applied the keys, but its files have changed since.
+                worst = result(ConsumerResult.State.FAILING, "failing: " + printable(each.problem()));
             }
         }
         return worst;

@@ -200,11 +200,11 @@ public final class LocalJobs {
             if (own != null) {
                 JobEntry before = own.entry();
                 JobEntry entry = JobDescriptions.entry(name, current, rights.get(), before.prefixes());
-                own.update(entry, this, new LocalJob.Report(current.result(), problem, isWatching, reportNanos));
-                if (!entry.equals(before)) {
+                own.update(this, new LocalJob.Report(entry, current.result(), problem, isWatching, reportNanos));
+                if (!own.entry().equals(before)) {
                     publish.get();
                 }
-                search(own, current.result());
+                search(own, current.result(), entry.prefixes());
             }
         }
 
@@ -212,8 +212,9 @@ public final class LocalJobs {
         /// because it could otherwise report a success for it.
         private @Nullable LocalJob findOrCreate(JobReport first) {
             Rights client = rights.get();
-            long ofClient = JobDescriptions.id(name, first.directory(), client.name());
-            long shared = JobDescriptions.id(name, first.directory());
+            String place = first.directory().isEmpty() ? first.file() : first.directory();
+            long ofClient = JobDescriptions.id(name, place, client.name());
+            long shared = JobDescriptions.id(name, place);
             LocalJob other = jobs.get(shared);
             boolean isForeign = other != null
                     && !other.entry().client().equals(client.name())
@@ -226,13 +227,13 @@ public final class LocalJobs {
             return jobs.get(id);
         }
 
-        private void search(LocalJob own, JobReport.Result result) {
+        private void search(LocalJob own, JobReport.Result result, List<String> prefixes) {
             if (result.cursor().isEmpty() || result.equals(searched)) {
                 return;
             }
             searched = result;
             JobKeys current = keys.get();
-            List<String> prefixes = own.entry().prefixes();
+
             Runnable search = () -> {
                 Optional<JobStatus.Change> found = current.installed(result, prefixes);
                 synchronized (LocalJobs.this) {

@@ -14,6 +14,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.node.Rumor;
@@ -69,6 +70,21 @@ class LocalConsumerTest {
     @AfterEach
     void stop() {
         nodes.close();
+    }
+
+    @Test
+    void onlyTheStoppedConsumerOfTheSameJobFileContinuesWithANewToken() {
+        var options = new ConsumerOptions("job", TopicPatterns.of("a"), "now", Optional.empty(), "/jobs/job.toml");
+        ConsumerClient renewed = new ConsumerClient("web-2", 0, Optional::empty);
+        ConsumerStream first = onLoop(() -> local.open(options, CLIENT)).join();
+        assertThat(onLoop(() -> local.open(options, renewed))).isCompletedExceptionally();
+
+        first.close();
+        await().until(() -> onLoop(answers::statuses).getFirst().state() == ConsumerStatus.State.STOPPED);
+        assertThat(onLoop(() -> local.open(ConsumerOptions.of("job", "a"), renewed)))
+                .isCompletedExceptionally();
+        onLoop(() -> local.open(options, renewed)).join();
+        assertThat(onLoop(answers::statuses).getFirst().client()).isEqualTo("web-2");
     }
 
     private <T> T onLoop(Supplier<T> task) {

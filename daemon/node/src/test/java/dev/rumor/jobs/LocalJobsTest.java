@@ -26,7 +26,7 @@ import org.slf4j.helpers.NOPLogger;
 /// The jobs of one node, with a clock of their own.
 class LocalJobsTest {
 
-    private static final Result APPLIED = new Result("cursor", "", Optional.empty(), false);
+    private static final Result APPLIED = Result.of("cursor", "");
     private static final Rights PROXY = rights("proxy", "get web/");
 
     private final AtomicLong clock = new AtomicLong();
@@ -112,10 +112,20 @@ class LocalJobsTest {
         assertThat(states()).containsExactly("stuck: silent for more than a minute");
         silent.close("");
 
-        Result cannotRun = new Result("", "no tag", Optional.empty(), false);
+        Result cannotRun = Result.of("", "no tag");
         connect("web", PROXY, new JobReport("/jobs/web.toml", "/etc/web", List.of(), List.of(), cannotRun));
         assertThat(states()).containsExactly("failing: no tag");
         assertThat(jobs.stopped()).containsExactly(new JobWatch("web", List.of("web/"), true));
+    }
+
+    @Test
+    void editedFilesAreNotHandledButAnOmittedInstanceIs() {
+        JobConnection connection = run("web", PROXY);
+        connection.report(report("web", APPLIED), "another program has changed a file");
+        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("failing");
+
+        connection.report(report("web", new Result("cursor", "", Optional.empty(), false, true)), "left out n7");
+        assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("handled");
     }
 
     @Test
@@ -174,7 +184,7 @@ class LocalJobsTest {
 
     @Test
     void tooManyJobsHaveAFindingAndTheOthersFitIntoOneAnswer() {
-        Result failed = new Result("cursor", "😀".repeat(1_000), Optional.empty(), false);
+        Result failed = Result.of("cursor", "😀".repeat(1_000));
         for (int k = 0; k <= JobCodec.MAX_JOBS; k++) {
             connect("j" + k, PROXY, report("j" + k, failed));
         }

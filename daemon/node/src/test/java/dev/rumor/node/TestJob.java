@@ -113,7 +113,7 @@ public final class TestJob implements AutoCloseable {
                     .max(Comparator.comparing(each -> each.id().number()))
                     .map(each -> new JobReport.Write(each.key(), each.id(), each.time(), false));
         }
-        reporter.describeJob(describe(new JobReport.Result(cursor, failure, installed, false)));
+        reporter.describeJob(describe(new JobReport.Result(cursor, failure, installed, false, false)));
     }
 
     private JobReport describe(JobReport.Result result) {

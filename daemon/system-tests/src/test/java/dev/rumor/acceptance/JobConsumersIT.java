@@ -80,6 +80,21 @@ class JobConsumersIT {
     }
 
     @Test
+    void aRefusedVersionOfAJobRemainsRefusedWhileTheDaemonIsDown() throws IOException {
+        host.start();
+        host.awaitFile("live/a", "1");
+        host.write("jobs/web.toml", job("live").replace("web/", "web/{zone}/"));
+        host.awaitLog("the previous version continues");
+
+        daemon.kill();
+        host.process().signal("HUP");
+        host.awaitLog("reloaded after SIGHUP");
+        daemon.start().awaitReady();
+        host.rumor("set", "web/a", "2");
+        host.awaitFile("live/a", "2");
+    }
+
+    @Test
     void oneProcessKeepsFilesAndHandlesBroadcasts() throws IOException {
         host.write("jobs/purge.toml", "topics = ['cache.*']\nexec = 'grep -v bad'\nattempts = 1\nreply = true\n");
         host.start();

@@ -171,12 +171,12 @@ public final class KeyWatchers {
         return shown;
     }
 
-    /// Sends the present cursor to the jobs that watch this key. Otherwise, a job gets no cursor for a write that
+    /// Sends the present cursor to the jobs that watch these keys. Otherwise, a job gets no cursor for a write that
     /// changes nothing on this member. Any thread can call this method.
-    public void renewCursorsOfJobs(String key) {
+    public void renewCursorsOfJobs(List<String> keys) {
         executor.execute(() -> {
             WatchCursor current = cursor(distribute());
-            index.forEachMatch(key, watcher -> watcher.renewCursorOfJob(current));
+            keys.forEach(key -> index.forEachMatch(key, watcher -> watcher.renewCursorOfJob(current)));
         });
     }
 

@@ -23,9 +23,9 @@ public record ConsumerEntry(
         boolean readsEarlier,
         String file) {
 
-    public ConsumerEntry with(ConsumerOptions options) {
+    public ConsumerEntry with(String owner, ConsumerOptions options) {
         return new ConsumerEntry(
-                id, client, options.topics(), options.expiry(), beganMillis, readsEarlier, options.file());
+                id, owner, options.topics(), options.expiry(), beganMillis, readsEarlier, options.file());
     }
 
     public byte[] encode() {

@@ -2,12 +2,14 @@ package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.WatchReporter;
+import dev.rumor.client.cli.watch.CommandGate;
 import dev.rumor.client.cli.watch.KeyState;
 import dev.rumor.client.cli.watch.KeyWrites;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,18 +17,22 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class JobResults {
 
-    private final WatchReporter reporter;
+    private final Consumer<JobReport> daemon;
     private final JobReport description;
 
     private @Nullable KeyState newest;
-    private @Nullable KeyState attempted;
+
+    /// The state of the last result. Null while an attempt with another state can be running, even if the keys have
+    /// returned to this one.
+    private @Nullable KeyState applied;
+
     private JobReport.Result result = JobReport.Result.NONE;
 
-    /// Call it before the reporter opens its watch.
-    JobResults(WatchReporter reporter, Job job, List<String> prefixes) {
-        this.reporter = reporter;
-        this.description = describe(job, prefixes);
-        reporter.describeJob(description);
+    /// Create it before the job opens its watch.
+    JobResults(JobReport description, Consumer<JobReport> daemon) {
+        this.daemon = daemon;
+        this.description = description;
+        daemon.accept(description);
     }
 
     static JobReport describe(Job job, List<String> prefixes) {
@@ -42,31 +48,37 @@ final class JobResults {
     /// The job does not run for a repeated state, but the result also holds for the cursor of that state.
     synchronized void received(KeyState state) {
         newest = state;
-        report(result.cursor(), result.failure(), result.installed());
+        report(result);
     }
 
-    /// @param failure empty if the job has applied all keys of the state
-    /// @param isInstalled whether the files are those of the state, which is possible after a failure too
-    synchronized void finished(KeyState state, String failure, boolean isInstalled) {
-        attempted = state;
+    synchronized void finished(KeyState state, JobUpdater.Outcome outcome) {
+        applied = state;
+        String failure = outcome.failure().map(CommandGate.Failure::reason).orElse(outcome.ignored());
         // A job can remove staged values without a success.
-        Optional<JobReport.Write> previous = result.installed().filter(write -> !write.isStaged());
-        report(state.liveCursor(), failure, isInstalled ? newestWrite(state.writes()) : previous);
+        Optional<JobReport.Write> installed = outcome.isInstalled()
+                ? newestWrite(state.writes(), outcome.unlisted())
+                : result.installed().filter(write -> !write.isStaged());
+        boolean omitsInstances = failure.isEmpty() && !outcome.problem().isEmpty();
+        report(new JobReport.Result(state.liveCursor(), failure, installed, false, omitsInstances));
     }
 
-    private void report(String cursor, String failure, Optional<JobReport.Write> installed) {
-        if (attempted != null && newest != null) {
-            boolean isCurrent = newest.repeats(attempted);
-            result = new JobReport.Result(isCurrent ? newest.liveCursor() : cursor, failure, installed, !isCurrent);
-            reporter.describeJob(description.with(result));
+    private void report(JobReport.Result last) {
+        String cursor = last.cursor();
+        if (applied != null && newest != null && newest.repeats(applied)) {
+            cursor = newest.liveCursor();
+        } else {
+            applied = null;
         }
+        result = new JobReport.Result(cursor, last.failure(), last.installed(), applied == null, last.omitsInstances());
+        daemon.accept(description.with(result));
     }
 
     /// A staged value counts before any other, so that the list shows the hosts of a rollout.
-    private static Optional<JobReport.Write> newestWrite(KeyWrites writes) {
-        boolean isStaged = !writes.staged().isEmpty();
+    private static Optional<JobReport.Write> newestWrite(KeyWrites writes, Set<String> unlisted) {
+        boolean isStaged = !unlisted.containsAll(writes.staged().keySet());
         return (isStaged ? writes.staged() : writes.values())
                 .values().stream()
+                        .filter(each -> !unlisted.contains(each.key()))
                         .max(Comparator.comparing(KeyValue::time)
                                 .thenComparing(each -> each.id().number()))
                         .map(each -> new JobReport.Write(each.key(), each.id(), each.time(), isStaged));

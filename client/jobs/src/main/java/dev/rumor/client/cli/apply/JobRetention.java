@@ -19,8 +19,9 @@ final class JobRetention implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 2_000;
 
-    /// A job that remains connected belongs to another process with the same path, such as one in another pod.
-    private static final int MAX_ANSWERS = 15;
+    /// Five minutes, in which a rolling update ends the previous pod. A job that is connected for longer belongs to
+    /// another program with the same path.
+    private static final int MAX_ANSWERS = 150;
 
     private final NodeOptions node;
     private @Nullable JobFiles current;
@@ -38,6 +39,11 @@ final class JobRetention implements AutoCloseable {
             thread.setDaemon(true);
             thread.start();
         }
+    }
+
+    /// The next call of [#set] repeats the request, also for the same files.
+    synchronized void forget() {
+        current = null;
     }
 
     private void repeat(JobFiles files) {

@@ -121,7 +121,7 @@ final class JobRun implements AutoCloseable {
         Layers layers = new Layers(job, host(node));
         JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
-        JobResults results = new JobResults(reporter, job, layers.watched());
+        JobResults results = new JobResults(JobResults.describe(job, layers.watched()), reporter::describeJob);
         try (reporter;
                 KeyWatch watch = reporter.openJob(
                         job.name(),
@@ -202,10 +202,7 @@ final class JobRun implements AutoCloseable {
             scope = Optional.of(outcome.scope());
             gate.finished(state.keys(), outcome.failure());
             status.finished(problem.isEmpty() ? files.laterEdits() : () -> problem);
-            results.finished(
-                    state.keys(),
-                    outcome.failure().map(CommandGate.Failure::reason).orElse(outcome.ignored()),
-                    outcome.isInstalled());
+            results.finished(state.keys(), outcome);
             if (!problem.equals(lastProblem)) {
                 log.accept(problem.isEmpty() ? "the files are current again" : problem);
             }

@@ -35,13 +35,15 @@ final class JobUpdater {
     /// @param isNew whether the keys, or one of these instances, were tried for the first time
     /// @param ignored names a key that would change the files if a manifest listed it; empty if there is none
     /// @param isInstalled whether the files are made of the given keys. The program can have failed nevertheless
+    /// @param unlisted all keys that the job leaves out because no manifest lists them
     record Outcome(
             Optional<CommandGate.Failure> failure,
             String problem,
             KeyScope scope,
             boolean isNew,
             String ignored,
-            boolean isInstalled) {}
+            boolean isInstalled,
+            Set<String> unlisted) {}
 
     private final Layers layers;
     private final FileSet files;
@@ -126,7 +128,14 @@ final class JobUpdater {
         boolean omitsMore =
                 !isRetry && !lastOmitted.containsAll(result.omitted().keySet());
         lastOmitted = result.omitted().keySet();
-        return new Outcome(published, problem, scope(), isNew || omitsMore, ignored(), isInstalled());
+        return new Outcome(
+                published,
+                problem,
+                scope(),
+                isNew || omitsMore,
+                ignored(),
+                isInstalled(),
+                Set.copyOf(wanted.map(Layers.Merged::unlisted).orElse(List.of())));
     }
 
     private ChangeSearch.Result search(SortedMap<String, Instance> instances, boolean isNew) {

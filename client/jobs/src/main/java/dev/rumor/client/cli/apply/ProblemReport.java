@@ -72,8 +72,7 @@ final class ProblemReport {
 
     private WatchReporter newReporter() {
         WatchReporter reporter = new WatchReporter(job, () -> problem);
-        description.ifPresent(
-                each -> reporter.describeJob(each.with(new JobReport.Result("", problem, Optional.empty(), false))));
+        description.ifPresent(each -> reporter.describeJob(each.with(JobReport.Result.of("", problem))));
         return reporter;
     }
 

@@ -40,6 +40,9 @@ final class RunningJobs implements AutoCloseable {
     private String readProblem = "";
     private boolean isClosed;
 
+    /// The last answer of the daemon, so that a refused job remains refused while the daemon restarts.
+    private Optional<LocalHost> lastHost = Optional.empty();
+
     RunningJobs(Path path, JobList list, NodeOptions node, Consumer<String> log) {
         this.path = path;
         this.node = node;
@@ -86,16 +89,16 @@ final class RunningJobs implements AutoCloseable {
     /// The operator has finished all files, so they need not settle.
     private void reload(JobList list) {
         settled = new SettledJobs(list);
-        JobList usable = list;
         Optional<ConnectOptions> credentials = Optional.empty();
         try {
-            usable = checkTags(list, JobRun.host(node));
+            lastHost = Optional.of(JobRun.host(node));
             credentials = Optional.of(node.options());
         } catch (RumorException | ParameterException e) {
             log.accept("cannot connect again after SIGHUP: " + e.getMessage());
         }
+        retention.forget();
         report(Map.of()); // each SIGHUP repeats the errors in the log
-        for (JobThread unchanged : update(usable)) {
+        for (JobThread unchanged : update(checkTags(list))) {
             unchanged.reload(credentials);
         }
         handlers.reload();
@@ -103,14 +106,14 @@ final class RunningJobs implements AutoCloseable {
     }
 
     private void takeChanges(JobList list) {
-        JobList usable = list;
         try {
             if (list.jobs().values().stream().anyMatch(this::replacesRunning)) {
-                usable = checkTags(list, JobRun.host(node));
+                lastHost = Optional.of(JobRun.host(node));
             }
         } catch (RumorException | ParameterException unreachable) {
-            // The new version reports a missing tag when the daemon is back.
+            // Without an earlier answer, the new version reports a missing tag when the daemon is back.
         }
+        JobList usable = checkTags(list);
         usable.jobs().values().stream()
                 .filter(this::replacesRunning)
                 .forEach(job -> logOf(job, log).accept("the job or one of its local files has changed"));
@@ -123,12 +126,12 @@ final class RunningJobs implements AutoCloseable {
     }
 
     /// Refuses the new version of a job that names a missing tag.
-    private JobList checkTags(JobList list, LocalHost host) {
+    private JobList checkTags(JobList list) {
         JobList usable = new JobList(new TreeMap<>(), list.handlers(), new TreeMap<>(list.errors()));
         list.jobs().forEach((name, job) -> {
             try {
                 if (replacesRunning(job)) {
-                    job.sources().prefixesOf(host);
+                    lastHost.ifPresent(job.sources()::prefixesOf);
                 }
                 usable.jobs().put(name, job);
             } catch (RumorException e) {
