@@ -142,7 +142,9 @@ final class Reconnector<R extends AutoCloseable> {
     }
 
     private void followLocalNode() {
-        List<Address> local = options.credentials() == null ? List.of() : options.credentials().localNodes();
+        List<Address> local = options.credentials() == null
+                ? List.of()
+                : options.credentials().localNodes();
         if (!nodes.containsAll(local)) {
             nodes = Stream.concat(local.stream(), nodes.stream()).distinct().toList();
             currentNode = 0;

@@ -65,7 +65,8 @@ class ApplyGuideIT {
 
     @Test
     void aCertificateWaitsForItsKey(@TempDir Path home) throws IOException {
-        try (DaemonProcess daemon = new DaemonProcess(home, "n1", DaemonProcess.freePorts(1).getFirst(), List.of());
+        try (DaemonProcess daemon =
+                        new DaemonProcess(home, "n1", DaemonProcess.freePorts(1).getFirst(), List.of());
                 JobHost host = new JobHost(home, daemon)) {
             host.write("jobs/tls.toml", GuideProxy.block("tls.toml", 0, 0).replace("/etc/ssl", home.toString()));
             host.install("nginx", "cmp certs/site.crt private/site.key");

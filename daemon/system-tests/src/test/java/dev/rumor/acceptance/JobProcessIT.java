@@ -83,7 +83,8 @@ class JobProcessIT {
     void aReloadNeverLoadsAFileThatTheCheckOfAnotherJobRefuses() throws IOException {
         host.install("load", "cat site/value maps/value 2>&- | tr -d '\\n' >>loaded; echo >>loaded");
         host.install(
-                "lint", "grep -q bad site/value || exit 0; echo yes >checks; until [ -e end ]; do sleep 0.1; done; false");
+                "lint",
+                "grep -q bad site/value || exit 0; echo yes >checks; until [ -e end ]; do sleep 0.1; done; false");
         job("site", "check = 'lint'\nreload = 'load'");
         job("maps", "reload = 'load'\npause = '1ms'");
         job("other", "reload = 'true'");
@@ -122,7 +123,8 @@ class JobProcessIT {
 
     @Test
     void filesFromBeforeTheStartAreCheckedAndLaterReloadedOrUndone() throws IOException {
-        String commands = "check = '! grep -qs invalid %1$s/rate'\nreload = 'cat %1$s/rate >>%2$s; ! grep -q taken %1$s/rate'";
+        String commands =
+                "check = '! grep -qs invalid %1$s/rate'\nreload = 'cat %1$s/rate >>%2$s; ! grep -q taken %1$s/rate'";
         job("app", commands.formatted(host.path("app"), host.path("loaded")));
         host.write("jobs/handler.toml", "topics = ['cache.*']\nexec = 'true'\n");
         host.start(List.of(), "--before-start");
@@ -180,8 +182,8 @@ class JobProcessIT {
 
     /// The command finds the daemon through its data directory.
     private Program startLocal(String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of("env", "RUMOR_DATA_DIR=" + host.path("local"), Program.LAUNCHER.toString()));
+        List<String> command =
+                new ArrayList<>(List.of("env", "RUMOR_DATA_DIR=" + host.path("local"), Program.LAUNCHER.toString()));
         command.addAll(List.of(arguments));
         return Program.start(host.home, "setsid", command.toArray(String[]::new));
     }
@@ -192,7 +194,10 @@ class JobProcessIT {
         client.rumor("broadcast", "hello");
         for (String name : List.of("job", "watch", "tail")) {
             await().untilAsserted(() -> assertThat(host.home.resolve("nodes-" + name))
-                    .as(() -> List.of(programs).stream().map(Program::errorLines).toList().toString())
+                    .as(() -> List.of(programs).stream()
+                            .map(Program::errorLines)
+                            .toList()
+                            .toString())
                     .content()
                     .contains(node.address()));
         }

@@ -182,7 +182,8 @@ class SystemdJobsIT {
     }
 
     private void awaitLog(String... parts) {
-        await().untilAsserted(() -> assertThat(host.sh("cat /run/jobs.log || true")).contains(parts));
+        await().untilAsserted(
+                        () -> assertThat(host.sh("cat /run/jobs.log || true")).contains(parts));
     }
 
     private void write(String file, String content) throws IOException {

@@ -24,7 +24,14 @@ class SystemdIT {
         String watch = unit("rumor-watch@.service").replace("@", "@nginx");
         String files = unit("rumor-files@.service").replace("@", "@nginx");
         assertThat(ExternalTool.required("systemd-analyze")
-                        .run("", "verify", "--man=no", unit("rumor.service"), unit("rumor-apply.service"), watch, files))
+                        .run(
+                                "",
+                                "verify",
+                                "--man=no",
+                                unit("rumor.service"),
+                                unit("rumor-apply.service"),
+                                watch,
+                                files))
                 .isEmpty();
     }
 

@@ -68,7 +68,8 @@ public final class Hangup {
                 .invoke(null, layouts);
         Object options = Array.newInstance(foreign("Linker$Option"), 0);
         MethodHandle signal = (MethodHandle) foreign("Linker")
-                .getMethod("downcallHandle", foreign("MemorySegment"), foreign("FunctionDescriptor"), options.getClass())
+                .getMethod(
+                        "downcallHandle", foreign("MemorySegment"), foreign("FunctionDescriptor"), options.getClass())
                 .invoke(linker, find.invoke(library, "signal"), signature, options);
         try {
             signal.invoke(SIGHUP, find.invoke(library, "getpid"));

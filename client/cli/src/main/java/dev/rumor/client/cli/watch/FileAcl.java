@@ -53,13 +53,12 @@ final class FileAcl {
     private static byte[] withMode(byte[] list, int mode) {
         ByteBuffer entries = ByteBuffer.wrap(list).order(ByteOrder.LITTLE_ENDIAN);
         for (int start = HEADER_BYTES; start + ENTRY_BYTES <= list.length; start += ENTRY_BYTES) {
-            int permissions =
-                    switch (entries.getShort(start)) {
-                        case OWNER -> mode >> 6;
-                        case MASK -> mode >> 3;
-                        case OTHER -> mode;
-                        default -> entries.getShort(start + 2);
-                    };
+            int permissions = switch (entries.getShort(start)) {
+                case OWNER -> mode >> 6;
+                case MASK -> mode >> 3;
+                case OTHER -> mode;
+                default -> entries.getShort(start + 2);
+            };
             entries.putShort(start + 2, (short) (permissions & 7));
         }
         return list;

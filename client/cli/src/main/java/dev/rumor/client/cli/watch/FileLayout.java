@@ -103,8 +103,16 @@ public record FileLayout(Path directory, String mode, String owner, List<Rule> r
             }
         }
         if (!rules.isEmpty()) {
-            requireValid(byPath.keySet().stream().filter(path -> path.startsWith("/")).toList(), "/");
-            requireValid(byPath.keySet().stream().filter(path -> !path.startsWith("/")).toList(), "");
+            requireValid(
+                    byPath.keySet().stream()
+                            .filter(path -> path.startsWith("/"))
+                            .toList(),
+                    "/");
+            requireValid(
+                    byPath.keySet().stream()
+                            .filter(path -> !path.startsWith("/"))
+                            .toList(),
+                    "");
         }
         return byPath;
     }

@@ -321,7 +321,8 @@ class WatchWriteTest {
         Files.createSymbolicLink(directory(), Files.createDirectory(home.resolve("r1")));
         Files.createDirectory(home.resolve("r2"));
         Path moved = home.resolve("moved");
-        assertThat(new ProcessBuilder("mkfifo", moved.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", moved.toString()).start().waitFor())
+                .isZero();
         String command = "cd '" + home + "'; [ -e r2/a ] || { rm conf.d; ln -s r2 conf.d; : >moved; }";
         keys.onWatch(events -> {
             events.send(state("nginx/a", "1"));

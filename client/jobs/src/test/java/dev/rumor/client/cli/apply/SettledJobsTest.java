@@ -61,6 +61,8 @@ class SettledJobsTest {
         write("a.peb", "1");
         settled.add(read());
         write("a.peb", "2");
-        assertThat(settled.add(read()).jobs()).containsAllEntriesOf(first.jobs()).containsKey("b");
+        assertThat(settled.add(read()).jobs())
+                .containsAllEntriesOf(first.jobs())
+                .containsKey("b");
     }
 }
