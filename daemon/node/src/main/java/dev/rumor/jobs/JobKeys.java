@@ -93,9 +93,10 @@ record JobKeys(ShownKeys shown, String cluster) {
     }
 
     private JobStatus.Change describe(JobReport.Write write) {
-        String message = Stream.of(
-                        shown.staged().entry(write.key()), map().entries().get(write.key()))
-                .filter(each -> each != null && id(each).equals(write.id()))
+        String message = Stream.concat(
+                        Stream.ofNullable(shown.staged().entry(write.key())),
+                        Stream.ofNullable(map().entries().get(write.key())))
+                .filter(each -> id(each).equals(write.id()))
                 .findAny()
                 .map(JobKeys::message)
                 .orElse("");
