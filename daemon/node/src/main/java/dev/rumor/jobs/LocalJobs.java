@@ -1,5 +1,6 @@
 package dev.rumor.jobs;
 
+import java.util.function.Consumer;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.Finding;
@@ -43,7 +44,8 @@ public final class LocalJobs {
     private final Map<Long, LocalJob> jobs = new HashMap<>();
     private final Set<Connection> connections = new LinkedHashSet<>();
     private Supplier<CompletableFuture<Void>> publish = () -> CompletableFuture.completedFuture(null);
-    private boolean isLoaded;
+    private Consumer<String> removed = _ -> {};
+ private boolean isLoaded;
 
     /// @param searches runs the searches for the installed change in their order
     LocalJobs(String self, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
@@ -59,7 +61,12 @@ public final class LocalJobs {
         publish = publisher;
     }
 
-    /// Only the first call has an effect. The entry of an earlier data directory is not restored, because its member
+    /// @param listener gets the name of the job
+ public synchronized void onRemoval(Consumer<String> listener) {
+ removed = listener;
+ }
+
+ /// Only the first call has an effect. The entry of an earlier data directory is not restored, because its member
     /// is gone.
     synchronized void load(List<KnownJob> known, Supplier<Origin> origin) {
         if (!isLoaded) {
@@ -136,6 +143,7 @@ public final class LocalJobs {
         Map.copyOf(jobs).forEach((id, job) -> {
             if (!job.isConnected() && isSelected.test(id, job)) {
                 jobs.remove(id);
+ removed.accept(job.entry().name());
                 log.info("removed the job '{}' {}", job.entry().name(), cause);
             }
         });

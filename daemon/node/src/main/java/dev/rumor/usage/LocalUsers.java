@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import java.util.function.UnaryOperator;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
@@ -136,8 +137,7 @@ public final class LocalUsers {
 
     /// The strongest use of each key, for the plan of a rollout.
     ///
-    /// Each job whose sources contain a key is a user. A member has only one use for each key, so another reader
-    /// comes first unless the key is part of the current files.
+    /// Each job whose sources contain a key is a user.
     ///
     /// @param supportsWaves without waves, a canary must be a member whose current files need the key
     List<Use> answer(List<String> keys, boolean supportsWaves) {
@@ -146,15 +146,20 @@ public final class LocalUsers {
         Map<String, Use> uses = uses(keys, current, stopped);
         if (supportsWaves) {
             boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
-            addJobs(uses, keys, jobs(current), Use.JOB);
-            addJobs(uses, keys, stopped, mayReturn ? Use.JOB : Use.STOPPED);
+            UnaryOperator<Use> withStoppedJob = other -> other.isUser() ? other : Use.STOPPED;
+ addJobs(uses, keys, jobs(current), Use::withPossibleJob);
+ addJobs(uses, keys, stopped, mayReturn ? Use::withPossibleJob : withStoppedJob);
         }
         return keys.stream().map(uses::get).toList();
     }
 
-    private static void addJobs(Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, Use use) {
-        jobs.forEach(job ->
-                job.watched(keys).forEach(key -> uses.merge(key, use, (other, own) -> other.isUser() ? other : own)));
+    private static void addJobs(Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, UnaryOperator<Use> change) {
+        jobs.forEach(job -> job.watched(keys).forEach(key -> uses.computeIfPresent(key, (_, use) -> change.apply(use))));
+    }
+
+    /// Otherwise, its reads would make this member a user that cannot test the keys.
+    public void forgetJob(String name) {
+        table.forget(read -> read.belongsToJob(name));
     }
 
     /// See [dev.rumor.state.rollout.RolloutHost#hasStoppedJob].

@@ -47,10 +47,11 @@ final class JobTally {
         return UserGroups.union(unneeded.stream());
     }
 
-    /// The groups that these members have to test. Nobody waits for a stopped job.
+    /// The groups that these members have to test. Nobody waits for a stopped job, but its member can have a reader too.
     UserGroups expected(Predicate<HostProgress> condition) {
+ UserGroups commands = UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()));
         return UserGroups.union(
-                positions(k -> condition.test(hosts.get(k)) && !stopped.get(k)).mapToObj(this::expected));
+                positions(k -> condition.test(hosts.get(k))).mapToObj(k -> stopped.get(k) ? groups(k).without(commands) : expected(k)));
     }
 
     private UserGroups expected(int position) {

@@ -291,6 +291,10 @@ final class RolloutGates {
             if (isApplied || hasCheck && received.get(k)) {
                 tested.set(UserGroups.bit(k, isApplied));
             }
+            // The plan can have chosen this member for a reader, because its job did not need the key before.
+            if (isApplied && hasCheck && target.groups().bits().get(UserGroups.bit(k, false))) {
+                tested.set(UserGroups.bit(k, false));
+            }
         }
         if (!rollout.definition.usesResults()) { // an older advancer waits for a test by each planned member
             tested.or(unneeded.within(target.groups()).bits());

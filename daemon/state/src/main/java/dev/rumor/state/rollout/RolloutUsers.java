@@ -28,9 +28,19 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RolloutUsers {
 
-    /// @param uses of each key
-    private record Candidate(
-            Member member, boolean isPresent, List<Use> uses, Use strongest, Checks checks, boolean hasCommand) {
+    /// @param uses of each key; see [Use#preferringReader]
+    /// @param answer the uses as the member has named them
+    private record Candidate(Member member, boolean isPresent, List<Use> uses, List<Use> answer, Use strongest, Checks checks, boolean hasCommand) {
+
+        /// A job that may not need a key must not replace a reader of that key as its tester.
+        IntStream certainKeys(Predicate<Use> condition) {
+            return IntStream.range(0, uses.size()).filter(k -> answer.get(k) != Use.JOB && condition.test(uses.get(k)));
+        }
+
+        boolean hasPossibleJob() {
+            return answer.stream().anyMatch(Use::hasPossibleJob);
+        }
+
 
         boolean isAvailable() {
             return isPresent && !checks.isInMaintenance() && strongest != Use.STOPPED;
@@ -98,11 +108,11 @@ final class RolloutUsers {
         this.knowsUsers = candidates.stream().anyMatch(each -> each.strongest.isUser() || isNamed(each));
         for (Candidate each : candidates) {
             if (isNamed(each)) {
-                keys(each, Use::isUser).forEach(ofServices::set);
+                each.certainKeys(Use::isUser).forEach(ofServices::set);
             }
             if (each.isAvailable() && hasGates(each)) {
-                keys(each, each::hasGateFor).forEach(gated::set);
-                keys(each, use -> use != Use.READ && each.hasGateFor(use)).forEach(followed(each)::set);
+                each.certainKeys(each::hasGateFor).forEach(gated::set);
+                each.certainKeys(use -> use != Use.READ && each.hasGateFor(use)).forEach(followed(each)::set);
             }
         }
         followed.or(followedByServices);
@@ -115,12 +125,11 @@ final class RolloutUsers {
     /// Any job can need a new value, but the one whose current files need the most keys usually saves the [Waves].
     private List<Candidate> withLikelyUserFirst(List<Candidate> ranked) {
         List<Candidate> result = new ArrayList<>(ranked);
-        if (request.uses().values().stream().anyMatch(uses -> uses.contains(Use.JOB))) {
+        if (ranked.stream().anyMatch(Candidate::hasPossibleJob)) {
             ranked.stream()
                     .filter(each -> each.hasCommand && each.isAvailable() && each.checks.failing() == 0)
                     .filter(each -> isNamed(each) == isNamed(ranked.getFirst()))
-                    .max(Comparator.comparing(each -> Collections.frequency(
-                            request.uses().getOrDefault(each.member.name(), List.of()), Use.COMMAND)))
+                    .max(Comparator.comparing(each -> Collections.frequency(each.answer, Use.COMMAND)))
                     .ifPresent(best -> result.addFirst(result.remove(result.indexOf(best))));
         }
         return result;
@@ -141,16 +150,16 @@ final class RolloutUsers {
         Member member = status.member();
         List<Use> unknown = Collections.nCopies(request.changes().size(), Use.UNKNOWN);
         Checks checks = host.checks(member, request.services());
-        List<Use> answer = request.uses().getOrDefault(member.name(), unknown).stream()
-                .map(use -> use == Use.JOB ? Use.COMMAND : use)
-                .toList();
+        List<Use> answer = request.uses().getOrDefault(member.name(), unknown);
         if (Collections.max(answer) == Use.EXPORT && failures.repeatsAllValues(member.name())) {
             answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
         }
         List<Use> uses = new ArrayList<>(hasRoles ? answer : unknown);
+ uses.replaceAll(Use::preferringReader);
         manifests.stream().filter(k -> !uses.get(k).isUser()).forEach(k -> uses.set(k, Use.NONE));
         boolean isPresent = status.reachability() != Reachability.ABSENT;
-        return new Candidate(member, isPresent, uses, Collections.max(uses), checks, answer.contains(Use.COMMAND));
+        boolean hasCommand = Collections.max(answer).compareTo(Use.JOB) >= 0;
+ return new Candidate(member, isPresent, uses, answer, Collections.max(uses), checks, hasCommand);
     }
 
     private boolean isNamed(Candidate candidate) {
@@ -198,13 +207,13 @@ final class RolloutUsers {
     }
 
     private boolean isListed(Candidate candidate) {
-        return countsAllMembers() || isUser(candidate) || candidate.strongest == Use.UNKNOWN;
+        return countsAllMembers() || isUser(candidate) || candidate.strongest == Use.UNKNOWN || candidate.strongest == Use.STOPPED;
     }
 
     /// Named services replace the other readers of their keys, which have no gate then.
     private boolean isUser(Candidate candidate) {
         return isNamed(candidate)
-                || candidate.strongest == Use.COMMAND
+                || candidate.strongest == Use.COMMAND || candidate.hasPossibleJob()
                 || guarded.contains(candidate.member.name())
                 || !isUseAssumed() && keys(candidate, Use::isUser).anyMatch(k -> !ofServices.get(k));
     }
@@ -230,6 +239,9 @@ final class RolloutUsers {
                     && (hasGates || !gated.get(k))) {
                 groups.set(UserGroups.bit(k, use == Use.COMMAND));
             }
+ if (candidate.answer.get(k).hasPossibleJob()) {
+ groups.set(UserGroups.bit(k, true));
+ }
         }
         List<String> services = request.services();
         for (int k = 0; services.size() > 1 && !groups.isEmpty() && k < services.size(); k++) {

@@ -3,6 +3,8 @@ package dev.rumor.state.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -36,6 +38,7 @@ class RolloutWavesTest {
     private List<String> keys = List.of("k");
     private List<Integer> approvals = List.of();
     private String stages = "1,all";
+ private List<String> services = List.of();
 
     RolloutWavesTest() {
         cluster.version = ClusterVersion.V0_6;
@@ -72,9 +75,7 @@ class RolloutWavesTest {
                 Duration.ofSeconds(SOAK_SECONDS),
                 0,
                 Attributes.NONE,
-                uses,
-                List.of(),
-                new Deployment(false, Duration.ZERO, approvals));
+                uses, services, new Deployment(false, Duration.ZERO, approvals));
     }
 
     private void start(int seconds) {
@@ -202,6 +203,75 @@ class RolloutWavesTest {
         start(1);
         assertEnds(Phase.FAILED, Coverage.UNTESTED);
         assertThat(status().reason()).contains("no running job needs the value");
+    }
+
+    private void use(String hosts, Use use, boolean hasCheck) {
+        for (String name : hosts.split("")) {
+            uses.put(name, List.of(use));
+            if (hasCheck) {
+                host(name).gates.add(Gate.check("shop", Verdict.PASSING, "", "shop", Duration.ofSeconds(1)));
+            }
+        }
+    }
+
+    private void assertWaitsForReadOnOneOf(String hosts) {
+        start(4 * SOAK_SECONDS);
+        assertThat(reached(hosts)).hasSize(1);
+        assertThat(status().outlook().waitingFor()).startsWith("a read of k on " + reached(hosts).getFirst());
+        host(reached(hosts).getFirst()).isReading = true;
+        assertEnds(Phase.COMPLETED, Coverage.TESTED);
+    }
+
+    @Test
+    void jobs_that_do_not_need_a_key_leave_its_readers_their_canary() {
+        need("abc");
+        use("abc", Use.JOB, false);
+        use("def", Use.READ, true);
+        assertWaitsForReadOnOneOf("def");
+    }
+
+    @Test
+    void jobs_that_do_not_need_a_key_do_not_test_it_for_a_named_service() {
+        services = List.of("shop");
+        need("abcdef");
+        use("abcdef", Use.JOB, true);
+        assertWaitsForReadOnOneOf("abcdef");
+    }
+
+    @Test
+    void a_stopped_job_does_not_end_the_wait_for_a_reader_on_its_host() {
+        use("abcdef", Use.POLL, true);
+        cluster.hosts.forEach(each -> each.hasStoppedJob = true);
+        assertWaitsForReadOnOneOf("abcdef");
+    }
+
+    @Test
+    void a_reader_on_the_same_host_does_not_hide_a_job_from_the_search() {
+        need("abc");
+        need("def", "k");
+        use("abcdef", Use.JOB_AND_POLL, true);
+        cluster.hosts.forEach(each -> each.isReading = true);
+        start(SOAK_SECONDS + 10);
+        assertThat(reached("def")).hasSize(1);
+        assertEnds(Phase.COMPLETED, Coverage.TESTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_job_that_begins_to_need_a_key_tests_it_beside_a_rare_reader(boolean hasCheck) {
+        need("abcdef", "k");
+        use("abcdef", Use.JOB_AND_READ, hasCheck);
+        start(1);
+        assertEnds(Phase.COMPLETED, Coverage.TESTED);
+    }
+
+    @Test
+    void a_stopped_job_is_named_beside_a_named_service() {
+        services = List.of("shop");
+        setJobs("a", Use.STOPPED);
+        use("bcdef", Use.POLL, true);
+        start(1);
+        assertStopped("a");
     }
 
     @Test
