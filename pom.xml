@@ -178,6 +178,12 @@
       </dependency>
       <dependency>
         <groupId>dev.rumor</groupId>
+        <artifactId>rumor-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.rumor</groupId>
         <artifactId>rumor-jobs</artifactId>
         <version>${project.version}</version>
       </dependency>

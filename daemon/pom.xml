@@ -42,6 +42,12 @@
     <dependency>
       <groupId>dev.rumor</groupId>
       <artifactId>rumor-cli</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rumor</groupId>
+      <artifactId>rumor-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rumor</groupId>

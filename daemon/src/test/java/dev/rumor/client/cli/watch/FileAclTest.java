@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
+/// ACLs need the runtime of the program, while the tests of its commands also run on Java 17.
 @EnabledOnOs(OS.LINUX)
 class FileAclTest extends FileSetScenario {
     private static final String ACCESS = "system.posix_acl_access";
