@@ -1,6 +1,5 @@
 package dev.rumor.jobs;
 
-import java.util.function.Consumer;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.Finding;
@@ -23,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -45,7 +45,7 @@ public final class LocalJobs {
     private final Set<Connection> connections = new LinkedHashSet<>();
     private Supplier<CompletableFuture<Void>> publish = () -> CompletableFuture.completedFuture(null);
     private Consumer<String> removed = _ -> {};
- private boolean isLoaded;
+    private boolean isLoaded;
 
     /// @param searches runs the searches for the installed change in their order
     LocalJobs(String self, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
@@ -62,11 +62,11 @@ public final class LocalJobs {
     }
 
     /// @param listener gets the name of the job
- public synchronized void onRemoval(Consumer<String> listener) {
- removed = listener;
- }
+    public synchronized void onRemoval(Consumer<String> listener) {
+        removed = listener;
+    }
 
- /// Only the first call has an effect. The entry of an earlier data directory is not restored, because its member
+    /// Only the first call has an effect. The entry of an earlier data directory is not restored, because its member
     /// is gone.
     synchronized void load(List<KnownJob> known, Supplier<Origin> origin) {
         if (!isLoaded) {
@@ -143,7 +143,7 @@ public final class LocalJobs {
         Map.copyOf(jobs).forEach((id, job) -> {
             if (!job.isConnected() && isSelected.test(id, job)) {
                 jobs.remove(id);
- removed.accept(job.entry().name());
+                removed.accept(job.entry().name());
                 log.info("removed the job '{}' {}", job.entry().name(), cause);
             }
         });

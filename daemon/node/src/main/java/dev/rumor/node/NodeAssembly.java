@@ -101,7 +101,7 @@ final class NodeAssembly {
                         .toList(),
                 each.clients())));
         rollouts.localUsers().setStoppedJobs(jobs.local()::stopped);
- jobs.local().onRemoval(rollouts.localUsers()::forgetJob);
+        jobs.local().onRemoval(rollouts.localUsers()::forgetJob);
         rollouts.connect(keys, services, queries);
         loadUsers(rollouts, keys, started);
 

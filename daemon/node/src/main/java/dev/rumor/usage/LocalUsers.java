@@ -1,6 +1,5 @@
 package dev.rumor.usage;
 
-import java.util.function.UnaryOperator;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
@@ -31,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -147,14 +147,16 @@ public final class LocalUsers {
         if (supportsWaves) {
             boolean mayReturn = System.nanoTime() - startNanos < RECONNECT_TIME.toNanos();
             UnaryOperator<Use> withStoppedJob = other -> other.isUser() ? other : Use.STOPPED;
- addJobs(uses, keys, jobs(current), Use::withPossibleJob);
- addJobs(uses, keys, stopped, mayReturn ? Use::withPossibleJob : withStoppedJob);
+            addJobs(uses, keys, jobs(current), Use::withPossibleJob);
+            addJobs(uses, keys, stopped, mayReturn ? Use::withPossibleJob : withStoppedJob);
         }
         return keys.stream().map(uses::get).toList();
     }
 
-    private static void addJobs(Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, UnaryOperator<Use> change) {
-        jobs.forEach(job -> job.watched(keys).forEach(key -> uses.computeIfPresent(key, (_, use) -> change.apply(use))));
+    private static void addJobs(
+            Map<String, Use> uses, List<String> keys, List<CommandUse> jobs, UnaryOperator<Use> change) {
+        jobs.forEach(job ->
+                job.watched(keys).forEach(key -> uses.computeIfPresent(key, (_, use) -> change.apply(use))));
     }
 
     /// Otherwise, its reads would make this member a user that cannot test the keys.

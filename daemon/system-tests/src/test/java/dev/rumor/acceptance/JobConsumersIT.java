@@ -77,8 +77,8 @@ class JobConsumersIT {
         host.delete("jobs/web.toml");
         host.process().signal("HUP");
         awaitList("HOST[^\n]*\n");
- host.write("config/a", "3");
- host.rumor("deploy", host.path("config"), "--prefix=web/", "--soak=1ms");
+        host.write("config/a", "3");
+        host.rumor("deploy", host.path("config"), "--prefix=web/", "--soak=1ms");
     }
 
     @Test

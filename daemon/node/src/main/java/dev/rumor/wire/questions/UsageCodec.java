@@ -33,7 +33,18 @@ public final class UsageCodec {
 
     /// The index is the code in an answer.
     private static final List<Use> USES = List.of(
-            Use.NONE, Use.UNKNOWN, Use.READ, Use.POLL, Use.WATCH, Use.COMMAND, Use.EXPORT, Use.STOPPED, Use.JOB, Use.JOB_AND_READ, Use.JOB_AND_POLL, Use.JOB_AND_WATCH);
+            Use.NONE,
+            Use.UNKNOWN,
+            Use.READ,
+            Use.POLL,
+            Use.WATCH,
+            Use.COMMAND,
+            Use.EXPORT,
+            Use.STOPPED,
+            Use.JOB,
+            Use.JOB_AND_READ,
+            Use.JOB_AND_POLL,
+            Use.JOB_AND_WATCH);
 
     private static final FieldLimits LIMITS = new FieldLimits(UsageReply.getDescriptor())
             .with(UsageReply.Host.getDescriptor(), UsageReply.Host.CLIENTS_FIELD_NUMBER, MAX_ITEMS)

@@ -47,11 +47,11 @@ final class JobTally {
         return UserGroups.union(unneeded.stream());
     }
 
-    /// The groups that these members have to test. Nobody waits for a stopped job, but its member can have a reader too.
+    /// The groups that these members have to test. Nobody waits for a stopped job, but readers count.
     UserGroups expected(Predicate<HostProgress> condition) {
- UserGroups commands = UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()));
-        return UserGroups.union(
-                positions(k -> condition.test(hosts.get(k))).mapToObj(k -> stopped.get(k) ? groups(k).without(commands) : expected(k)));
+        UserGroups commands = UserGroups.ofCommands(IntStream.range(0, rollout.keys.size()));
+        return UserGroups.union(positions(k -> condition.test(hosts.get(k)))
+                .mapToObj(k -> stopped.get(k) ? groups(k).without(commands) : expected(k)));
     }
 
     private UserGroups expected(int position) {

@@ -30,7 +30,14 @@ final class RolloutUsers {
 
     /// @param uses of each key; see [Use#preferringReader]
     /// @param answer the uses as the member has named them
-    private record Candidate(Member member, boolean isPresent, List<Use> uses, List<Use> answer, Use strongest, Checks checks, boolean hasCommand) {
+    private record Candidate(
+            Member member,
+            boolean isPresent,
+            List<Use> uses,
+            List<Use> answer,
+            Use strongest,
+            Checks checks,
+            boolean hasCommand) {
 
         /// A job that may not need a key must not replace a reader of that key as its tester.
         IntStream certainKeys(Predicate<Use> condition) {
@@ -40,7 +47,6 @@ final class RolloutUsers {
         boolean hasPossibleJob() {
             return answer.stream().anyMatch(Use::hasPossibleJob);
         }
-
 
         boolean isAvailable() {
             return isPresent && !checks.isInMaintenance() && strongest != Use.STOPPED;
@@ -155,11 +161,11 @@ final class RolloutUsers {
             answer = Collections.nCopies(answer.size(), Use.READ); // the values can have stopped a poller of all keys
         }
         List<Use> uses = new ArrayList<>(hasRoles ? answer : unknown);
- uses.replaceAll(Use::preferringReader);
+        uses.replaceAll(Use::preferringReader);
         manifests.stream().filter(k -> !uses.get(k).isUser()).forEach(k -> uses.set(k, Use.NONE));
         boolean isPresent = status.reachability() != Reachability.ABSENT;
         boolean hasCommand = Collections.max(answer).compareTo(Use.JOB) >= 0;
- return new Candidate(member, isPresent, uses, answer, Collections.max(uses), checks, hasCommand);
+        return new Candidate(member, isPresent, uses, answer, Collections.max(uses), checks, hasCommand);
     }
 
     private boolean isNamed(Candidate candidate) {
@@ -207,13 +213,17 @@ final class RolloutUsers {
     }
 
     private boolean isListed(Candidate candidate) {
-        return countsAllMembers() || isUser(candidate) || candidate.strongest == Use.UNKNOWN || candidate.strongest == Use.STOPPED;
+        return countsAllMembers()
+                || isUser(candidate)
+                || candidate.strongest == Use.UNKNOWN
+                || candidate.strongest == Use.STOPPED;
     }
 
     /// Named services replace the other readers of their keys, which have no gate then.
     private boolean isUser(Candidate candidate) {
         return isNamed(candidate)
-                || candidate.strongest == Use.COMMAND || candidate.hasPossibleJob()
+                || candidate.strongest == Use.COMMAND
+                || candidate.hasPossibleJob()
                 || guarded.contains(candidate.member.name())
                 || !isUseAssumed() && keys(candidate, Use::isUser).anyMatch(k -> !ofServices.get(k));
     }
@@ -239,9 +249,9 @@ final class RolloutUsers {
                     && (hasGates || !gated.get(k))) {
                 groups.set(UserGroups.bit(k, use == Use.COMMAND));
             }
- if (candidate.answer.get(k).hasPossibleJob()) {
- groups.set(UserGroups.bit(k, true));
- }
+            if (candidate.answer.get(k).hasPossibleJob()) {
+                groups.set(UserGroups.bit(k, true));
+            }
         }
         List<String> services = request.services();
         for (int k = 0; services.size() > 1 && !groups.isEmpty() && k < services.size(); k++) {

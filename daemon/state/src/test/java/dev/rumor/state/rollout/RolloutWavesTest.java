@@ -3,8 +3,6 @@ package dev.rumor.state.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -25,6 +23,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each host has a job whose sources contain all keys. The first canary is `a`, and `f` starts the rollouts.
 class RolloutWavesTest {
@@ -38,7 +38,7 @@ class RolloutWavesTest {
     private List<String> keys = List.of("k");
     private List<Integer> approvals = List.of();
     private String stages = "1,all";
- private List<String> services = List.of();
+    private List<String> services = List.of();
 
     RolloutWavesTest() {
         cluster.version = ClusterVersion.V0_6;
@@ -75,7 +75,9 @@ class RolloutWavesTest {
                 Duration.ofSeconds(SOAK_SECONDS),
                 0,
                 Attributes.NONE,
-                uses, services, new Deployment(false, Duration.ZERO, approvals));
+                uses,
+                services,
+                new Deployment(false, Duration.ZERO, approvals));
     }
 
     private void start(int seconds) {
@@ -217,7 +219,8 @@ class RolloutWavesTest {
     private void assertWaitsForReadOnOneOf(String hosts) {
         start(4 * SOAK_SECONDS);
         assertThat(reached(hosts)).hasSize(1);
-        assertThat(status().outlook().waitingFor()).startsWith("a read of k on " + reached(hosts).getFirst());
+        assertThat(status().outlook().waitingFor())
+                .startsWith("a read of k on " + reached(hosts).getFirst());
         host(reached(hosts).getFirst()).isReading = true;
         assertEnds(Phase.COMPLETED, Coverage.TESTED);
     }
