@@ -166,7 +166,7 @@ final class RolloutPlanner {
         int present = Rollout.presentMembers(status).size();
         for (int k = 0; k < items.size(); k++) {
             Coverage coverage = definition.coverage().get(k);
-            if (coverage == Coverage.UNTESTED && !groups.canTest(k)) {
+            if (coverage == Coverage.UNTESTED && (!groups.canTest(k) || users.hasOnlyReadersWithoutGate(k))) {
                 throw new UntestableKeyException(
                         items.get(k).key(), users.namesOfUsers(k), users.hasOnlyStoppedJobs(k));
             }

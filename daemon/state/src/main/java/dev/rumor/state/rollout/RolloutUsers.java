@@ -82,6 +82,9 @@ final class RolloutUsers {
     /// The keys that the members of the named services use.
     private final BitSet ofServices = new BitSet();
 
+    /// The keys that a program reads, while no gate is known to test them.
+    private final BitSet unguarded = new BitSet();
+
     /// The names of the active readers that take part only for their [OtherServices].
     private final Set<String> guarded = new TreeSet<>();
 
@@ -122,6 +125,9 @@ final class RolloutUsers {
             }
         }
         followed.or(followedByServices);
+        candidates.forEach(each -> keys(each, use -> use.isUser() && use != Use.STOPPED && use != Use.COMMAND)
+                .forEach(unguarded::set));
+        candidates.forEach(each -> each.certainKeys(each::hasGateFor).forEach(unguarded::clear));
         RolloutRequest.Deployment deployment = request.deployment();
         if (deployment != null && deployment.guardsOtherServices()) {
             candidates.stream().filter(each -> needsGuard(each, host)).forEach(each -> guarded.add(each.member.name()));
@@ -284,6 +290,11 @@ final class RolloutUsers {
             case STOPPED -> Use.UNKNOWN;
             default -> each.uses.get(key);
         });
+    }
+
+    /// A search for a job that needs such a key would give its value to the readers without a test.
+    boolean hasOnlyReadersWithoutGate(int key) {
+        return unguarded.get(key) && !isUseAssumed(key);
     }
 
     /// Whether the only users of the key are stopped jobs.

@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each host has a job whose sources contain all keys. The first canary is `a`, and `f` starts the rollouts.
 class RolloutWavesTest {
@@ -259,11 +257,18 @@ class RolloutWavesTest {
         assertEnds(Phase.COMPLETED, Coverage.TESTED);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_job_that_begins_to_need_a_key_tests_it_beside_a_rare_reader(boolean hasCheck) {
+    @Test
+    void no_search_exposes_readers_without_a_gate() {
+        need("abcdef");
+        use("abc", Use.JOB, false);
+        use("def", Use.JOB_AND_READ, false);
+        assertThat(starter.engine().preview(request()).refusal()).asString().contains("no member can test");
+    }
+
+    @Test
+    void a_job_that_begins_to_need_a_key_tests_it_beside_a_rare_reader() {
         need("abcdef", "k");
-        use("abcdef", Use.JOB_AND_READ, hasCheck);
+        use("abcdef", Use.JOB_AND_READ, true);
         start(1);
         assertEnds(Phase.COMPLETED, Coverage.TESTED);
     }
