@@ -115,8 +115,8 @@ final class RolloutBugs {
                     "rollouts: a member that uses no key takes part",
                     1,
                     "state/rollout/RolloutUsers.java",
-                    "|| candidate.strongest == Use.UNKNOWN;",
-                    "|| !candidate.strongest.isUser();",
+                    "|| candidate.strongest == Use.UNKNOWN",
+                    "|| !candidate.strongest.isUser()",
                     Clusters.ROLLOUTS),
             new PlantedBug(
                     "rollouts: the checks of an unknown member count without a read",
