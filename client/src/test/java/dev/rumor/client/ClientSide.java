@@ -128,4 +128,8 @@ public final class ClientSide {
     public static dev.rumor.proto.client.v2.RetainJobsRequest encode(JobFiles files) {
         return JobMessages.toProtobuf(files);
     }
+
+    public static dev.rumor.proto.client.v2.JobReport encode(JobReport job) {
+        return JobMessages.toProtobuf(job);
+    }
 }

@@ -82,11 +82,13 @@ public final class RequestRoundTrip {
                         .setRestore(write.isRestore()));
             case Request.Get get -> request.setGet(get(get));
             case Request.Watch watch -> request.setWatch(watch(watch));
-            case Request.Watcher watcher ->
+            case Request.Watcher watcher -> {
                 request.getWatcherBuilder()
                         .setName(watcher.name())
                         .setProblem(watcher.problem())
                         .setJob(watcher.isJob());
+                watcher.job().ifPresent(job -> request.getWatcherBuilder().setJobReport(ClientSide.encode(job)));
+            }
             case Request.Scope scope -> request.setScope(ClientSide.encode(scope.scope()));
             case Request.Gate gate ->
                 gate.failure()
