@@ -332,6 +332,8 @@ class ConsumersTest {
         rewriteKey(node, 24);
         await().until(() -> hasTrimmed(node, lost));
         RecordId later = send(node, "cache.pages", "later");
+        // While the log is above halfway, another trim can overtake the reader and cause a second gap.
+        await().until(() -> node.status().bytes() <= 12 << 20);
         try (RecordConsumer purge = node.consume(PURGE)) {
             assertThat(List.of(handle(purge), handle(purge))).containsExactly("gap", "later");
             assertThat(states(node, later)).containsExactly(State.HANDLED);
