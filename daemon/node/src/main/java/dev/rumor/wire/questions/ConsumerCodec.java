@@ -12,9 +12,7 @@ import dev.rumor.proto.peer.v2.HandlingQuery;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.records.OriginCodec;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -81,7 +79,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
-        return parse(content, HandlingQuery.getDefaultInstance(), query -> {
+        return ContentParser.parse(content, LIMITS, HandlingQuery.getDefaultInstance(), query -> {
             MalformedException.check(query.getNumber() > 0, "the number of a record is positive", query.getNumber());
             Subject subject = new Subject(
                     OriginCodec.decode(query.getOrigin()),
@@ -105,8 +103,9 @@ public final class ConsumerCodec {
     }
 
     public static Optional<List<Result>> decodeResults(byte[] content) {
-        return parse(
+        return ContentParser.parse(
                 content,
+                LIMITS,
                 HandlingAnswer.getDefaultInstance(),
                 answer -> answer.getResultsList().stream()
                         .map(each -> new Result(
@@ -127,8 +126,9 @@ public final class ConsumerCodec {
     }
 
     public static Optional<Listing> decodeListing(byte[] content) {
-        return parse(
+        return ContentParser.parse(
                 content,
+                LIMITS,
                 ConsumersQuery.getDefaultInstance(),
                 query -> new Listing(query.getHost(), List.copyOf(query.getRemoveList())));
     }
@@ -140,21 +140,7 @@ public final class ConsumerCodec {
     }
 
     public static Optional<List<ConsumerStatus>> decodeStatuses(byte[] content) {
-        return parse(content, ConsumersReply.getDefaultInstance(), ConsumerMessages::fromProtobuf);
-    }
-
-    private interface Conversion<M, T> {
-        T apply(M message) throws MalformedException;
-    }
-
-    @SuppressWarnings("unchecked") // a message has the parser of its own class
-    private static <M extends com.google.protobuf.Message, T> Optional<T> parse(
-            byte[] content, M type, Conversion<M, T> conversion) {
-        try {
-            return Optional.of(conversion.apply((M) ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), type.getParserForType(), LIMITS, type.getDescriptorForType())));
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+        return ContentParser.parse(
+                content, LIMITS, ConsumersReply.getDefaultInstance(), ConsumerMessages::fromProtobuf);
     }
 }

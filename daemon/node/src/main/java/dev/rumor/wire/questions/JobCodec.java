@@ -9,9 +9,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.frame.ProtobufCodec;
 import dev.rumor.wire.records.OriginCodec;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,20 +64,16 @@ public final class JobCodec {
     }
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
-        try {
-            JobsQuery query = ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), JobsQuery.parser(), LIMITS, JobsQuery.getDescriptor());
+        return ContentParser.parse(content, LIMITS, JobsQuery.getDefaultInstance(), query -> {
             Map<Origin, Long> after = new HashMap<>();
             for (Map.Entry<String, Long> each : query.getAfterMap().entrySet()) {
                 after.put(OriginCodec.decode(each.getKey()), each.getValue());
             }
-            return Optional.of(new Inquiry(
+            return new Inquiry(
                     Set.copyOf(query.getHostsList()),
                     query.getAwaits() ? Optional.of(after) : Optional.empty(),
-                    List.copyOf(query.getRemoveList())));
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+                    List.copyOf(query.getRemoveList()));
+        });
     }
 
     /// @param answers by the id of the job
@@ -110,16 +104,13 @@ public final class JobCodec {
     }
 
     public static Optional<Map<Long, Answer>> decodeAnswers(byte[] content) {
-        try {
+        return ContentParser.parse(content, LIMITS, JobsReply.getDefaultInstance(), reply -> {
             Map<Long, Answer> answers = new HashMap<>();
-            ProtobufCodec.parse(ByteBuffer.wrap(content), JobsReply.parser(), LIMITS, JobsReply.getDescriptor())
-                    .getJobsList()
+            reply.getJobsList()
                     .forEach(each -> answers.put(
                             each.getId(),
                             new Answer(each.getState(), each.getDescription(), JobMessages.installed(each))));
-            return Optional.of(answers);
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+            return answers;
+        });
     }
 }

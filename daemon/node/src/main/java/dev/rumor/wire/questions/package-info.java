@@ -7,6 +7,7 @@
 /// | `ForgetCodec` | the order to forget a reader |
 /// | `TurnCodec` | the turn to deploy a prefix |
 /// | `ConsumerCodec` | the states and the results of consumers |
+/// | `JobCodec` | the states and the results of jobs |
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.wire.questions;
