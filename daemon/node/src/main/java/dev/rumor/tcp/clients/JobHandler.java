@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Tells the node about the job on one connection. It belongs to the event loop of the connection.
+/// Reports the job of one connection to the node. It belongs to the event loop of the connection.
 @NullMarked
 final class JobHandler {
 

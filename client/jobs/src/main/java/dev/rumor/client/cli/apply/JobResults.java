@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the daemon which keys a job has applied, for `rumor consumers` and `--wait handled`. Any thread can use it.
+/// Reports the applied keys of a job to the daemon, for `rumor consumers` and `--wait handled`. It is thread-safe.
 @NullMarked
 final class JobResults {
 

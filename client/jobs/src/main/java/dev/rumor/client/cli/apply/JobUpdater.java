@@ -33,7 +33,7 @@ final class JobUpdater {
     /// @param failure why the program does not run with the current keys
     /// @param problem also names keys and instances that are left out; empty if there is none
     /// @param isNew whether the keys, or one of these instances, were tried for the first time
-    /// @param ignored names a key that would change the files if a manifest listed it; empty if there is none
+    /// @param ignored a warning about a key that would change the files if a manifest listed it, or empty
     /// @param isInstalled whether the files are made of the given keys. The program can have failed nevertheless
     /// @param unlisted all keys that the job leaves out because no manifest lists them
     record Outcome(
