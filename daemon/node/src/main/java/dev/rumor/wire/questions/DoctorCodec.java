@@ -129,17 +129,15 @@ public final class DoctorCodec {
     }
 
     public static Optional<Findings> decodeAnswer(byte[] content) {
-        try {
-            DoctorAnswer answer = ProtobufCodec.parse(
-                    ByteBuffer.wrap(content), DoctorAnswer.parser(), LIMITS, DoctorAnswer.getDescriptor());
-            return Optional.of(new Findings(
-                    checkRange("a time", answer.getWallMs(), 0, FieldChecks.MAX_MILLIS),
-                    checkNumber(answer.getOverdue()),
-                    decodeAll(answer.getFindingsList(), DoctorCodec::finding),
-                    answer.hasAccess() ? Optional.of(decode(answer.getAccess())) : Optional.empty()));
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+        return ContentParser.parse(
+                content,
+                LIMITS,
+                DoctorAnswer.getDefaultInstance(),
+                answer -> new Findings(
+                        checkRange("a time", answer.getWallMs(), 0, FieldChecks.MAX_MILLIS),
+                        checkNumber(answer.getOverdue()),
+                        decodeAll(answer.getFindingsList(), DoctorCodec::finding),
+                        answer.hasAccess() ? Optional.of(decode(answer.getAccess())) : Optional.empty()));
     }
 
     private static Finding finding(DoctorAnswer.Finding finding) throws MalformedException {

@@ -37,7 +37,7 @@ public final class ForgetCodec {
     }
 
     public static Optional<Order> decodeOrder(byte[] content) {
-        return UsageCodec.parse(content, ForgetQuery.parser(), ForgetQuery.getDescriptor())
+        return UsageCodec.parse(content, ForgetQuery.getDefaultInstance())
                 .map(query -> new Order(
                         query.getKey(), query.getPrefix(), query.getClient(), query.getHost(), query.getWritable()));
     }

@@ -31,7 +31,7 @@ public final class TurnCodec {
     }
 
     public static Optional<Claim> decodeClaim(byte[] content) {
-        return UsageCodec.parse(content, TurnQuery.parser(), TurnQuery.getDescriptor())
+        return UsageCodec.parse(content, TurnQuery.getDefaultInstance())
                 .map(query -> new Claim(query.getPrefix(), query.getTicket()));
     }
 
@@ -46,8 +46,7 @@ public final class TurnCodec {
     }
 
     public static Optional<Response> decodeResponse(byte[] content) {
-        return UsageCodec.parse(content, TurnAnswer.parser(), TurnAnswer.getDescriptor())
-                .flatMap(TurnCodec::response);
+        return UsageCodec.parse(content, TurnAnswer.getDefaultInstance()).flatMap(TurnCodec::response);
     }
 
     private static Optional<Response> response(TurnAnswer answer) {

@@ -1,8 +1,6 @@
 package dev.rumor.wire.questions;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Parser;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.UsageReply;
@@ -14,8 +12,6 @@ import dev.rumor.proto.peer.v2.UsesQuery;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.usage.Use;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.frame.ProtobufCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +63,7 @@ public final class UsageCodec {
     }
 
     public static Optional<List<String>> decodeKeys(byte[] content) {
-        return parse(content, UsesQuery.parser(), UsesQuery.getDescriptor()).map(UsesQuery::getKeysList);
+        return parse(content, UsesQuery.getDefaultInstance()).map(UsesQuery::getKeysList);
     }
 
     public static byte[] encodeUses(List<Use> uses) {
@@ -96,7 +92,7 @@ public final class UsageCodec {
     }
 
     public static Optional<ClientsQuestion> decodeQuestion(byte[] content) {
-        return parse(content, ClientsQuery.parser(), ClientsQuery.getDescriptor())
+        return parse(content, ClientsQuery.getDefaultInstance())
                 .map(query -> new ClientsQuestion(
                         query.getKey(),
                         query.getPrefix(),
@@ -125,17 +121,12 @@ public final class UsageCodec {
 
     /// @param name of the member that has signed the answer
     public static Optional<KeyUsage.Host> decodeHost(String name, byte[] content) {
-        return parse(content, UsageReply.parser(), UsageReply.getDescriptor())
+        return parse(content, UsageReply.getDefaultInstance())
                 .flatMap(reply -> UsageMapper.hosts(reply).stream().findFirst())
                 .map(host -> new KeyUsage.Host(name, host.state(), host.clients(), host.isTruncated()));
     }
 
-    static <M extends com.google.protobuf.Message> Optional<M> parse(
-            byte[] content, Parser<M> parser, Descriptor type) {
-        try {
-            return Optional.of(ProtobufCodec.parse(ByteBuffer.wrap(content), parser, LIMITS, type));
-        } catch (MalformedException invalid) {
-            return Optional.empty();
-        }
+    static <M extends com.google.protobuf.Message> Optional<M> parse(byte[] content, M type) {
+        return ContentParser.parse(content, LIMITS, type, message -> message);
     }
 }
