@@ -123,7 +123,12 @@ final class JobUpdater {
             failure = failure.or(() -> Optional.of(new StepFailure(StepFailure.describe(e))));
         }
         Optional<CommandGate.Failure> published = failure.map(this::publish);
-        String problem = published.map(CommandGate.Failure::reason).orElseGet(() -> describe(result.omitted()));
+        List<String> withheld = withheld();
+        String ignored = ignored(withheld);
+        String problem = published
+                .map(CommandGate.Failure::reason)
+                .or(() -> describe(result.omitted()))
+                .orElse(ignored);
         hasProblem = !problem.isEmpty();
         boolean omitsMore =
                 !isRetry && !lastOmitted.containsAll(result.omitted().keySet());
@@ -131,9 +136,9 @@ final class JobUpdater {
         return new Outcome(
                 published,
                 problem,
-                scope(),
+                reportedScope(withheld),
                 isNew || omitsMore,
-                ignored(),
+                ignored,
                 isInstalled(),
                 Set.copyOf(wanted.map(Layers.Merged::unlisted).orElse(List.of())));
     }
@@ -280,8 +285,8 @@ final class JobUpdater {
     }
 
     /// A manifest matters only while a new one alone could change the files.
-    private KeyScope scope() {
-        return scope(wanted.isEmpty() || !withheld().isEmpty() ? layers.manifests() : Set.of());
+    private KeyScope reportedScope(List<String> withheld) {
+        return scope(wanted.isEmpty() || !withheld.isEmpty() ? layers.manifests() : Set.of());
     }
 
     private KeyScope scope(Set<String> manifests) {
@@ -295,17 +300,16 @@ final class JobUpdater {
                 manifests);
     }
 
-    private String describe(SortedMap<String, StepFailure> omitted) {
+    private Optional<String> describe(SortedMap<String, StepFailure> omitted) {
         String more = omitted.size() > 1 ? " and " + (omitted.size() - 1) + " more" : "";
         return omitted.entrySet().stream()
                 .findFirst()
                 .map(first -> "left out the change of the instance " + first.getKey() + more + ": "
-                        + publish(first.getValue()).reason())
-                .orElseGet(this::ignored);
+                        + publish(first.getValue()).reason());
     }
 
-    private String ignored() {
-        return withheld().stream()
+    private static String ignored(List<String> withheld) {
+        return withheld.stream()
                 .findFirst()
                 .map(key -> "ignores '" + key + "', which no manifest lists; sign or delete it")
                 .orElse("");
