@@ -36,31 +36,38 @@ final class GossipNetworks {
     }
 
     synchronized boolean areConnected(RumorContainer one, RumorContainer other) {
-        return !Collections.disjoint(networksOf(one), networksOf(other));
+        return one == other || !Collections.disjoint(networksOf(one), networksOf(other));
     }
 
     /// Daemons that move together lose their connections to each other for some seconds. So if the daemons are a part
     /// of one group, the smaller part moves.
-    synchronized void separate(List<RumorContainer> group) {
+    ///
+    /// @param awaitLoss runs while the moving daemons are in no network. Until they notice this, their broken
+    ///     connections to each other look like connections in the new network
+    synchronized void separate(List<RumorContainer> group, Runnable awaitLoss) {
         List<RumorContainer> before = networks.keySet().stream()
                 .filter(each -> areConnected(each, group.get(0)))
                 .toList();
         List<RumorContainer> rest =
                 before.stream().filter(each -> !group.contains(each)).toList();
         if (!before.containsAll(group) || rest.size() >= group.size()) {
-            move(group);
+            move(group, awaitLoss);
         } else if (!rest.isEmpty()) {
-            move(rest);
+            move(rest, awaitLoss);
         }
     }
 
     /// Moves the daemons from all their networks into a new one.
-    private void move(List<RumorContainer> group) {
+    private void move(List<RumorContainer> group, Runnable awaitLoss) {
         Network side = newNetwork();
         // The engine can run out of subnets. The daemons must then stay where they are.
         side.getId();
         group.forEach(this::leaveAll);
-        group.forEach(daemon -> join(daemon, side));
+        try {
+            awaitLoss.run();
+        } finally {
+            group.forEach(daemon -> join(daemon, side));
+        }
     }
 
     /// The daemons also stay in the network of their group, because leaving it would break their connections.

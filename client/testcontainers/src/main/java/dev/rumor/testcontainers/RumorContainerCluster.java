@@ -151,7 +151,7 @@ public final class RumorContainerCluster implements Startable {
                     + distinct.size() + " of " + daemons.size());
         }
         requireStarted();
-        gossip.separate(distinct);
+        gossip.separate(distinct, this::awaitGroups);
         awaitGroups();
     }
 
