@@ -102,12 +102,13 @@ class ArchitectureTest {
         host       | host schema history api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup access history api host storage state protocol client
-        requests   | requests consumers jobs access usage schema doctor backup history rollouts services api \
+        requests   | requests consumers jobs restarts access usage schema doctor backup history rollouts services api \
                      security host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts usage services api net security host wire state protocol client
         consumers  | consumers api host wire storage protocol client
         jobs       | jobs consumers doctor usage api host wire state protocol client
+        restarts   | restarts jobs consumers doctor services api host wire protocol client
         doctor     | doctor access api security host wire state protocol client
         usage      | usage api net host wire storage state protocol client
         schema     | schema api state client
@@ -115,8 +116,8 @@ class ArchitectureTest {
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access consumers jobs doctor rollouts usage history services requests api net security \
-                     settings tcp host wire storage state protocol client
+        node       | node access consumers jobs restarts doctor rollouts usage history services requests api net \
+                     security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client

@@ -16,7 +16,17 @@ public record CheckState(
     /// The kind of the critical check that exists during maintenance.
     public static final String MAINTENANCE = "maintenance";
 
+    /// The id of the check that exists while a job drains an instance consists of this text and the id of the
+    /// instance.
+    public static final String DRAINING_PREFIX = "_service_restart:";
+
+    /// Also true if the check [is draining][#isDraining].
     public boolean isMaintenance() {
         return kind.equals(MAINTENANCE);
+    }
+
+    /// Whether a job has taken the instance out of discovery for a restart.
+    public boolean isDraining() {
+        return isMaintenance() && id.startsWith(DRAINING_PREFIX);
     }
 }

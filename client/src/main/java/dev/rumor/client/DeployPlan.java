@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param attributes the flags of the values, by key; other keys get none
 /// @param services their members are the users, and their checks are gates; empty to ask the members
 /// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
+///     and the turns of jobs
 /// @param allowsUntested whether a key that has users may change without a test
 /// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
 @NullMarked

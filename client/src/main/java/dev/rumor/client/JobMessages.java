@@ -31,7 +31,10 @@ public final class JobMessages {
                 .setCursor(job.result().cursor())
                 .setFailure(job.result().failure())
                 .setBehind(job.result().isBehind())
-                .setOmitsInstances(job.result().omitsInstances());
+                .setOmitsInstances(job.result().omitsInstances())
+                .setActivity(job.activity().kind().label())
+                .setActivityText(job.activity().text());
+        job.pacing().map(JobMessages::toProtobuf).ifPresent(report::setPacing);
         job.result()
                 .installed()
                 .ifPresent(write -> report.getInstalledBuilder()
@@ -41,6 +44,27 @@ public final class JobMessages {
                         .setTimeMs(write.time().toEpochMilli())
                         .setStaged(write.isStaged()));
         return report.build();
+    }
+
+    public static dev.rumor.proto.client.v2.Pacing toProtobuf(Pacing pacing) {
+        return dev.rumor.proto.client.v2.Pacing.newBuilder()
+                .setRestarts(pacing.restarts())
+                .setLimit(pacing.limit())
+                .setDrainMs(pacing.drain().toMillis())
+                .setTimeoutMs(pacing.timeout().toMillis())
+                .setConfirmTimeoutMs(pacing.confirmTimeout().toMillis())
+                .build();
+    }
+
+    static dev.rumor.proto.client.v2.RestartRequest toProtobuf(RestartRequest request) {
+        return dev.rumor.proto.client.v2.RestartRequest.newBuilder()
+                .setJob(request.job())
+                .setDirectory(request.directory())
+                .setPacing(toProtobuf(request.pacing()))
+                .setChange(request.change())
+                .setStep(request.step().label())
+                .setSinceReloadMs(request.sinceReload().toMillis())
+                .build();
     }
 
     private static List<String> first(List<String> all, int count) {

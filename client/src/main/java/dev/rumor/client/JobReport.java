@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +13,14 @@ import org.jspecify.annotations.NullMarked;
 /// @param file the absolute path of the job file
 /// @param directory identifies the job, together with its name
 @NullMarked
-public record JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
+public record JobReport(
+        String file,
+        String directory,
+        List<String> prefixes,
+        List<String> signers,
+        Result result,
+        Optional<Pacing> pacing,
+        Activity activity) {
 
     /// The limit for the prefixes, and for the signers.
     public static final int MAX_ITEMS = 256;
@@ -34,7 +42,42 @@ public record JobReport(String file, String directory, List<String> prefixes, Li
     /// The newest write of the keys from which the installed files were made.
     public record Write(String key, RecordId id, Instant time, boolean isStaged) {}
 
+    /// What the job does to its program now.
+    ///
+    /// @param text for people; can be empty
+    public record Activity(Kind kind, String text) {
+        public static final Activity IDLE = new Activity(Kind.IDLE, "");
+
+        public enum Kind {
+            IDLE,
+            /// A job without turns runs `reload` or `confirm`.
+            RELOADING,
+            /// The job waits for its turn.
+            WAITING,
+            /// The job uses its turn, or needs none.
+            RESTARTING;
+
+            public String label() {
+                return name().toLowerCase(Locale.ROOT);
+            }
+        }
+
+        /// Whether the health checks of the program may fail.
+        public boolean interruptsProgram() {
+            return kind == Kind.RELOADING || kind == Kind.RESTARTING;
+        }
+    }
+
+    /// For an idle job without turns.
+    public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
+        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
+    }
+
     public JobReport with(Result newest) {
-        return new JobReport(file, directory, prefixes, signers, newest);
+        return with(newest, activity);
+    }
+
+    public JobReport with(Result newest, Activity current) {
+        return new JobReport(file, directory, prefixes, signers, newest, pacing, current);
     }
 }

@@ -25,6 +25,7 @@ import dev.rumor.proto.client.v2.GetRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
+import dev.rumor.proto.client.v2.RestartReply;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
@@ -451,6 +452,30 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return consumerRequest(request, AnsweredCase.RETAIN_JOBS)
                 .getRetainJobs()
                 .getComplete();
+    }
+
+    /// Reports the step of a job that restarts its program in turns. This method is internal, and can change in any
+    /// release.
+    public RestartRequest.Reply restart(RestartRequest step) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(step));
+        RestartReply reply = restartRequest(request, AnsweredCase.RESTART).getRestart();
+        return new RestartRequest.Reply(reply.getReady(), reply.getHasTurn(), reply.getDescription());
+    }
+
+    /// Lets the jobs that restart a service do so without turns and draining for one minute, and returns their hosts.
+    /// Needs the right `admin`.
+    ///
+    /// @throws RumorException with [ErrorCode#OUTCOME_UNKNOWN] if a host has not answered; the others skip turns
+    public List<String> skipTurns(String service) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getSkipTurnsBuilder().setService(Arguments.required(service, "service"));
+        return List.copyOf(
+                restartRequest(request, AnsweredCase.SKIP_TURNS).getSkipTurns().getHostsList());
+    }
+
+    private ClientReply restartRequest(ClientRequest.Builder request, AnsweredCase expected) {
+        return VersionExchange.requiring(
+                "restarts in turns", address, () -> request(request, RequestLimits.MAX_WAIT, expected));
     }
 
     private ClientReply consumerRequest(ClientRequest.Builder request, AnsweredCase expected) {

@@ -6,6 +6,8 @@ import dev.rumor.proto.client.v2.WatcherReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ public final class WatchReporter implements AutoCloseable {
     private final Thread sender = new Thread(this::sendAll, "rumor-watch-reports");
 
     private final Semaphore changes = new Semaphore(0);
+    private final List<CountDownLatch> flushes = new CopyOnWriteArrayList<>();
     private volatile @Nullable Connection connection;
     private boolean isOpen;
     private volatile boolean isJob;
@@ -108,6 +111,17 @@ public final class WatchReporter implements AutoCloseable {
         changes.release();
     }
 
+    /// Like [#reportNow], but waits up to a second until the report is sent. This method is internal, and can change
+    /// in any release.
+    public void flush() throws InterruptedException {
+        CountDownLatch sent = new CountDownLatch(1);
+        flushes.add(sent);
+        reportNow();
+        if (!sent.await(1, TimeUnit.SECONDS)) {
+            flushes.remove(sent);
+        }
+    }
+
     private void connected(Connection opened) {
         connection = null;
         opened.awaitVersions();
@@ -123,7 +137,10 @@ public final class WatchReporter implements AutoCloseable {
             while (true) {
                 changes.tryAcquire(INTERVAL_SECONDS, TimeUnit.SECONDS);
                 changes.drainPermits();
+                List<CountDownLatch> waiting = List.copyOf(flushes);
                 Optional.ofNullable(connection).ifPresent(this::send);
+                flushes.removeAll(waiting);
+                waiting.forEach(CountDownLatch::countDown);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

@@ -129,6 +129,10 @@ public final class ClientSide {
         return JobMessages.toProtobuf(files);
     }
 
+    public static dev.rumor.proto.client.v2.RestartRequest encode(RestartRequest step) {
+        return JobMessages.toProtobuf(step);
+    }
+
     public static dev.rumor.proto.client.v2.JobReport encode(JobReport job) {
         return JobMessages.toProtobuf(job);
     }

@@ -3,12 +3,17 @@ package dev.rumor.client.protocol;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RestartRequest;
 import dev.rumor.proto.client.v2.JobsReply;
+import dev.rumor.proto.client.v2.RestartReply;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests about jobs, and encodes their replies.
@@ -35,7 +40,62 @@ public final class JobMapper {
                         report.getFailure(),
                         installed,
                         report.getBehind(),
-                        report.getOmitsInstances()));
+                        report.getOmitsInstances()),
+                validPacing(report.getPacing()),
+                activity(report));
+    }
+
+    private static JobReport.Activity activity(dev.rumor.proto.client.v2.JobReport report) {
+        return Stream.of(JobReport.Activity.Kind.values())
+                .filter(each -> each.label().equals(report.getActivity()))
+                .findAny()
+                .map(kind -> new JobReport.Activity(kind, report.getActivityText()))
+                .orElse(JobReport.Activity.IDLE);
+    }
+
+    /// Empty if the settings are absent or invalid.
+    public static Optional<Pacing> validPacing(dev.rumor.proto.client.v2.Pacing pacing) {
+        try {
+            return pacing.getRestarts().isEmpty() ? Optional.empty() : Optional.of(fromProtobuf(pacing));
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static Pacing fromProtobuf(dev.rumor.proto.client.v2.Pacing pacing) {
+        try {
+            return new Pacing(
+                    pacing.getRestarts(),
+                    pacing.getLimit(),
+                    Duration.ofMillis(pacing.getDrainMs()),
+                    Duration.ofMillis(pacing.getTimeoutMs()),
+                    Duration.ofMillis(pacing.getConfirmTimeoutMs()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("a field of the pacing " + e.getMessage(), e);
+        }
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static RestartRequest fromProtobuf(dev.rumor.proto.client.v2.RestartRequest request) {
+        return new RestartRequest(
+                request.getJob(),
+                request.getDirectory(),
+                fromProtobuf(request.getPacing()),
+                request.getChange(),
+                Stream.of(RestartRequest.Step.values())
+                        .filter(each -> each.label().equals(request.getStep()))
+                        .findAny()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "the step of a restart must be wait, reload, verify, failed or done")),
+                Duration.ofMillis(Math.max(0, Math.min(request.getSinceReloadMs(), Integer.MAX_VALUE))));
+    }
+
+    public static RestartReply toProtobuf(RestartRequest.Reply reply) {
+        return RestartReply.newBuilder()
+                .setReady(reply.isReady())
+                .setHasTurn(reply.hasTurn())
+                .setDescription(reply.description())
+                .build();
     }
 
     public static JobFiles fromProtobuf(RetainJobsRequest request) {

@@ -3,6 +3,7 @@ package dev.rumor.api;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.RestartRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,12 @@ public interface Jobs {
     ///
     /// @param prefix stands for all keys that begin with it
     CompletableFuture<List<ConsumerResult>> await(List<String> keys, Optional<String> prefix, Duration within);
+
+    /// Needs the right `register` for the service that the job restarts.
+    CompletableFuture<RestartRequest.Reply> restart(RestartRequest step);
+
+    /// See [dev.rumor.client.RumorClient#skipTurns].
+    CompletableFuture<List<String>> skipTurns(String service);
 
     /// See [dev.rumor.client.RumorClient#retainJobs].
     CompletableFuture<Boolean> retain(JobFiles files);

@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Makes the entry of a job from its report, with a limited size and only the keys that its client may get.
-final class JobDescriptions {
+public final class JobDescriptions {
 
     private static final int MAX_NAME_CHARACTERS = 120;
     private static final int MAX_PATH_CHARACTERS = 4_096;
@@ -26,7 +26,7 @@ final class JobDescriptions {
 
     private JobDescriptions() {}
 
-    static long id(String... parts) {
+    public static long id(String... parts) {
         byte[] text = String.join("\0", parts).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.wrap(Sha256.newDigest().digest(text)).getLong();
     }
@@ -48,7 +48,8 @@ final class JobDescriptions {
                 ShortText.first(report.file(), MAX_PATH_CHARACTERS),
                 ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
                 limit(prefixes),
-                Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)));
+                Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)),
+                report.pacing());
     }
 
     /// The last entry, with the prefixes of all.
@@ -56,7 +57,14 @@ final class JobDescriptions {
         SortedSet<String> prefixes = new TreeSet<>();
         entries.forEach(each -> prefixes.addAll(each.prefixes()));
         JobEntry last = entries.getLast();
-        return new JobEntry(last.name(), last.client(), last.file(), last.directory(), limit(prefixes), last.signers());
+        return new JobEntry(
+                last.name(),
+                last.client(),
+                last.file(),
+                last.directory(),
+                limit(prefixes),
+                last.signers(),
+                last.pacing());
     }
 
     private static List<String> limit(SortedSet<String> prefixes) {

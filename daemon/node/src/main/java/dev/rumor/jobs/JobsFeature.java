@@ -8,6 +8,7 @@ import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.host.watch.StagedKeys;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.state.rollout.JobRestarts;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -17,6 +18,7 @@ public final class JobsFeature implements NodeFeature {
     private final LocalJobs local;
     private final JobPublisher publisher;
     private final ClusterJobs cluster;
+    private final JobRestarts restarts;
 
     public JobsFeature(FeatureHost host, String name, KeyValues keys, MemberQueries queries, Logger log) {
         String clusterName = host.subscriptions().cursorCodec().cluster();
@@ -28,6 +30,7 @@ public final class JobsFeature implements NodeFeature {
         Supplier<JobKeys> newest =
                 () -> new JobKeys(new ShownKeys(keys.map().snapshot(), StagedKeys.NONE), clusterName);
         cluster = new ClusterJobs(new ClusterJobs.Parts(host, queries, registry), newest);
+        restarts = new ReportedRestarts(local, registry);
         local.onChange(publisher::publish);
         registry.onOwnChange(() -> {
             local.load(registry.of(name), queries::self);
@@ -43,6 +46,10 @@ public final class JobsFeature implements NodeFeature {
 
     public ClusterJobs cluster() {
         return cluster;
+    }
+
+    public JobRestarts restarts() {
+        return restarts;
     }
 
     /// Call this when the node has left the cluster, which deletes its entries.

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// One job of this node, with the last report of each of its connections. Two pods can run the same job, so the worst
 /// report counts. The lock of [LocalJobs] guards this class.
@@ -30,7 +31,13 @@ final class LocalJob {
 
     /// @param entry as this connection describes the job
     /// @param isWatching see [JobConnection#watching]
-    record Report(JobEntry entry, JobReport.Result result, String problem, boolean isWatching, long nanos) {}
+    record Report(
+            JobEntry entry,
+            JobReport.Result result,
+            JobReport.Activity activity,
+            String problem,
+            boolean isWatching,
+            long nanos) {}
 
     private final Map<JobConnection, Report> reports = new LinkedHashMap<>();
     private final LongSupplier nanos;
@@ -120,6 +127,12 @@ final class LocalJob {
         } else if (reports.values().stream().anyMatch(this::isSilent)) {
             return status(State.STUCK, "stuck: silent for more than a minute");
         }
+        Optional<String> restart = reports.values().stream()
+                .flatMap(each -> describeRestart(each).stream())
+                .findFirst();
+        if (restart.isPresent()) {
+            return status(State.RUNNING, restart.get());
+        }
         return reports.values().stream()
                 .map(each -> each.result().failure().isEmpty()
                         ? each.problem()
@@ -128,6 +141,18 @@ final class LocalJob {
                 .findFirst()
                 .map(problem -> status(State.FAILING, "failing: " + printable(problem)))
                 .orElseGet(() -> status(State.RUNNING, describeRun()));
+    }
+
+    /// A job that only repeats a failed change remains failing.
+    private static Optional<String> describeRestart(Report report) {
+        boolean isFailing =
+                !report.result().failure().isEmpty() || !report.problem().isEmpty();
+        return Optional.of(printable(report.activity().text()))
+                .filter(text -> !text.isEmpty() && (report.result().isBehind() || !isFailing));
+    }
+
+    Stream<JobReport.Activity> activities() {
+        return reports.values().stream().map(Report::activity);
     }
 
     private boolean isSilent(Report report) {
@@ -156,8 +181,9 @@ final class LocalJob {
         for (Report each : reports.values()) {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
-                worst = failure.isEmpty()
-                        ? result(ConsumerResult.State.WAITING, "has not applied the change yet")
+                Optional<String> restart = describeRestart(each);
+                worst = failure.isEmpty() || restart.isPresent()
+                        ? result(ConsumerResult.State.WAITING, restart.orElse("has not applied the change yet"))
                         : result(ConsumerResult.State.FAILING, "failing: " + failure);
             } else if (!failure.isEmpty()) {
                 return result(ConsumerResult.State.FAILED, "failed: " + failure);

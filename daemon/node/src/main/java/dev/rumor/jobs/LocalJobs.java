@@ -6,6 +6,7 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.security.Rights;
 import dev.rumor.doctor.WatcherStates;
 import dev.rumor.protocol.log.Origin;
@@ -17,10 +18,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +49,9 @@ public final class LocalJobs {
     private Supplier<CompletableFuture<Void>> publish = () -> CompletableFuture.completedFuture(null);
     private Consumer<String> removed = _ -> {};
     private boolean isLoaded;
+
+    /// When a job has last ended a reload.
+    private OptionalLong reloadedNanos = OptionalLong.empty();
 
     /// @param searches runs the searches for the installed change in their order
     LocalJobs(String self, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
@@ -120,6 +126,39 @@ public final class LocalJobs {
         return Stream.concat(stopped, surplus).toList();
     }
 
+    /// @param examiner returns why a job with these settings and rights cannot take turns
+    public synchronized List<Finding> findingsOfPacing(BiFunction<Pacing, Rights, Optional<String>> examiner) {
+        return connections.stream()
+                .flatMap(each -> Optional.ofNullable(each.report)
+                        // A program that registers itself has no instance while it restarts.
+                        .filter(report -> !report.activity().interruptsProgram())
+                        .flatMap(JobReport::pacing)
+                        .flatMap(pacing -> examiner.apply(pacing, each.rights.get()))
+                        .map(problem -> finding(
+                                MalformedException.quote(each.name),
+                                problem,
+                                "'restarts' must name a service of this host, and the job needs 'register' for it"))
+                        .stream())
+                .distinct()
+                .toList();
+    }
+
+    /// See [dev.rumor.state.rollout.JobRestarts#reloadAgeNanos].
+    synchronized long reloadAgeNanos() {
+        if (connections.stream().anyMatch(Connection::isReloading)) {
+            return 0;
+        }
+        return reloadedNanos.isEmpty() ? Long.MAX_VALUE : Math.max(1, nanos.getAsLong() - reloadedNanos.getAsLong());
+    }
+
+    /// The current activities of the jobs that use one of these keys.
+    synchronized List<JobReport.Activity> activities(List<String> used) {
+        return jobs.values().stream()
+                .filter(job -> job.entry().pacing().isPresent() && used.stream().anyMatch(job.entry()::uses))
+                .flatMap(LocalJob::activities)
+                .toList();
+    }
+
     private Finding finding(String name, String problem, String remedy) {
         return new Finding(
                 Finding.Severity.WARNING, WatcherStates.KIND, self, "the job " + name + ": " + problem, remedy);
@@ -183,7 +222,7 @@ public final class LocalJobs {
         @Override
         public void report(JobReport newest, String newProblem) {
             synchronized (LocalJobs.this) {
-                report = newest;
+                setReport(newest);
                 problem = newProblem;
                 reportNanos = nanos.getAsLong();
                 update();
@@ -198,6 +237,15 @@ public final class LocalJobs {
             }
         }
 
+        private boolean isReloading() {
+            return report != null && report.activity().interruptsProgram();
+        }
+
+        private void setReport(@Nullable JobReport newest) {
+            reloadedNanos = isReloading() ? OptionalLong.of(nanos.getAsLong()) : reloadedNanos;
+            report = newest;
+        }
+
         private void update() {
             JobReport current = report;
             if (current == null || !isLoaded) {
@@ -208,7 +256,10 @@ public final class LocalJobs {
             if (own != null) {
                 JobEntry before = own.entry();
                 JobEntry entry = JobDescriptions.entry(name, current, rights.get(), before.prefixes());
-                own.update(this, new LocalJob.Report(entry, current.result(), problem, isWatching, reportNanos));
+                own.update(
+                        this,
+                        new LocalJob.Report(
+                                entry, current.result(), current.activity(), problem, isWatching, reportNanos));
                 if (!own.entry().equals(before)) {
                     publish.get();
                 }
@@ -258,7 +309,7 @@ public final class LocalJobs {
         public void close(String reason) {
             synchronized (LocalJobs.this) {
                 connections.remove(this);
-                report = null;
+                setReport(null);
                 if (job != null) {
                     job.disconnect(this, reason);
                 }

@@ -9,6 +9,7 @@
 /// | `JobKeys` | compares the cursor of a job with the keys |
 /// | `ClusterJobs`, `JobWait`, `JobQuestion` | ask the members |
 /// | `JobAnswers` | answers them |
+/// | `ReportedRestarts` | lets rollouts allow for the reloads and turns of jobs |
 ///
 /// All methods run on the event loop, unless they say otherwise.
 ///

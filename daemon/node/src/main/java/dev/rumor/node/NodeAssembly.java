@@ -15,6 +15,7 @@ import dev.rumor.jobs.KnownJob;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeRequests;
+import dev.rumor.restarts.RestartsFeature;
 import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
@@ -93,6 +94,10 @@ final class NodeAssembly {
         doctor.addFindings(consumers::findings);
         JobsFeature jobs = new JobsFeature(host, name, keys, queries, log);
         doctor.watchers().setJobFindings(jobs.local()::findings);
+        RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
+        doctor.addFindings(restarts::findings);
+        doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
+        rollouts.setRestarts(jobs.restarts());
         access.ifPresent(each -> doctor.addFindings(() -> RevokedSigners.of(
                 name,
                 jobs.cluster().all().stream()
@@ -115,6 +120,7 @@ final class NodeAssembly {
         features.add(services);
         features.add(consumers);
         features.add(jobs);
+        features.add(restarts);
         features.addAll(further.apply(host));
 
         NodeRequests api = new NodeRequests(
@@ -126,6 +132,7 @@ final class NodeAssembly {
                 rollouts,
                 consumers,
                 jobs,
+                restarts,
                 doctor,
                 access,
                 security,

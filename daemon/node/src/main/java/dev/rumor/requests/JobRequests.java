@@ -6,8 +6,11 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.RestartRequest;
+import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.history.RequestChanges;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.wire.entries.JobEntry;
 import java.time.Duration;
@@ -88,6 +91,29 @@ record JobRequests(ClientSession session) implements Jobs {
 
     CompletableFuture<List<String>> remove(String name, String host) {
         return ask(answer -> feature().cluster().remove(name, host, this::mayRemove, answer));
+    }
+
+    @Override
+    public CompletableFuture<RestartRequest.Reply> restart(RestartRequest step) {
+        return ask(answer -> answer.succeeded(session.parts.restarts().request(step, rights())));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> skipTurns(String service) {
+        return ask(answer -> {
+            Checks.allow(rights().denial(Rights.Action.ADMIN, ""));
+            Checks.parse(() -> ServiceLimits.serviceName(service));
+            RequestChanges changes = session.newChanges();
+            changes.add("skip-turns", "service", service);
+            answer.whenComplete((_, failure) -> changes.finish(failure));
+            session.services().catalog().whenComplete((_, failure) -> {
+                if (failure == null) {
+                    answer.runOnLoop(() -> session.parts.restarts().skipTurns(service, answer));
+                } else {
+                    answer.failed(NodeException.of(failure));
+                }
+            });
+        });
     }
 
     @Override

@@ -36,6 +36,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                 answer.succeeded(parts.node().view().name());
                 parts.consumers().local().memberLeft();
                 parts.jobs().memberLeft();
+                parts.restarts().memberLeft();
                 parts.node().close();
             });
         });

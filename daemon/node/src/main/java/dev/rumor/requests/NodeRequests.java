@@ -15,6 +15,7 @@ import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.jobs.JobsFeature;
+import dev.rumor.restarts.RestartsFeature;
 import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
@@ -39,6 +40,7 @@ public record NodeRequests(
         LocalRollouts rollouts,
         ConsumersFeature consumers,
         JobsFeature jobs,
+        RestartsFeature restarts,
         Doctor doctor,
         Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,

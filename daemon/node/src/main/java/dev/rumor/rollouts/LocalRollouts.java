@@ -13,6 +13,7 @@ import dev.rumor.services.catalog.PublishedCatalog;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.rollout.JobRestarts;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.usage.Use;
 import dev.rumor.usage.KeyUsers;
@@ -57,6 +58,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
     private volatile Map<String, Shown> shown = Map.of();
     private @Nullable Parts parts;
+    private JobRestarts restarts = JobRestarts.NONE;
     private boolean isClosed;
 
     /// The last result of [MemberChecks], because a plan asks for each member.
@@ -187,6 +189,16 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
     @Override
     public boolean hasStoppedJob(List<String> keys) {
         return localUsers.hasStoppedJob(keys);
+    }
+
+    /// Call this before the node starts.
+    public void setRestarts(JobRestarts ofJobs) {
+        restarts = ofJobs;
+    }
+
+    @Override
+    public JobRestarts restarts() {
+        return restarts;
     }
 
     private boolean isSoaking(String rollout) {

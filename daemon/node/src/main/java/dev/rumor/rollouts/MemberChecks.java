@@ -36,6 +36,7 @@ final class MemberChecks {
                 .toList();
         List<CheckState> checks = new ArrayList<>(countsMember ? member.checks() : List.of());
         active.forEach(each -> checks.addAll(each.checks()));
+        checks.removeIf(CheckState::isDraining);
         int passing = (int) checks.stream()
                 .filter(each -> each.status() == CheckStatus.PASSING)
                 .count();
@@ -44,6 +45,6 @@ final class MemberChecks {
     }
 
     private static boolean isInMaintenance(List<CheckState> checks) {
-        return checks.stream().anyMatch(CheckState::isMaintenance);
+        return checks.stream().anyMatch(each -> each.isMaintenance() && !each.isDraining());
     }
 }

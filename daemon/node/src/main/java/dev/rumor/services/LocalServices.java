@@ -33,9 +33,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,6 +60,7 @@ public final class LocalServices {
     private final CheckSuspension suspension;
     private final ConfiguredEntries configured;
     private final List<Consumer<CheckState>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<String, String> serviceNames = new ConcurrentHashMap<>();
     private boolean isClosed;
     private volatile boolean isLoaded;
 
@@ -113,6 +116,9 @@ public final class LocalServices {
         if (isClosed) {
             return;
         }
+        own.ifPresentOrElse(
+                each -> serviceNames.put(each.id(), each.serviceName()),
+                () -> before.ifPresent(each -> serviceNames.remove(each.id())));
         runner.results().registrationChanged(before, own);
         runner.stored(checks(before), checks(own.flatMap(each -> store.stored().get(each.id()))));
         suspension.update(store.hasSuspendedChecks());
@@ -232,6 +238,23 @@ public final class LocalServices {
         return onExecutor(() -> requests.maintenance(rights, log, id, isEnabled, reason));
     }
 
+    /// Takes exactly these instances out of discovery. Nothing stores this, so it ends with the process.
+    ///
+    /// @param reasons by the id of the instance
+    public void drain(Map<String, String> reasons) {
+        executor.execute(() -> runUnlessClosed(() -> health.drain(reasons)));
+    }
+
+    /// Runs the checks of an instance now, in addition to their regular runs.
+    public void runChecks(String id) {
+        executor.execute(() -> checks(store.stored().get(id)).forEach(runner::runNow));
+    }
+
+    /// The name of the service of an instance.
+    public Optional<String> serviceOf(String id) {
+        return Optional.ofNullable(serviceNames.get(id));
+    }
+
     public CompletableFuture<Void> replaceFromFiles(
             List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete) {
         return onExecutor(() -> {
@@ -268,6 +291,7 @@ public final class LocalServices {
             }
             boolean isOwner = rights.allows(Rights.Action.REGISTER, each.serviceName());
             each.checks().forEach(check -> checks.add(isOwner ? runner.latestWithDetail(check) : runner.latest(check)));
+            health.drainingOf(each.id()).ifPresent(checks::add);
         }
         services.sort(Comparator.comparing(ServiceDefinition::id));
         checks.sort(Comparator.comparing(CheckState::id));

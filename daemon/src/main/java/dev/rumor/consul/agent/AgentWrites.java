@@ -91,7 +91,9 @@ public record AgentWrites(ConsulRequest request, Services services, boolean isUn
         boolean isEnabled = GoSyntax.flag("enable", request.parameter("enable"));
         return services.local().thenCompose(local -> {
             Optional<String> earlier = local.checks().stream()
-                    .filter(check -> check.isMaintenance() && check.serviceId().equals(id))
+                    .filter(check -> check.isMaintenance()
+                            && !check.isDraining()
+                            && check.serviceId().equals(id))
                     .map(CheckState::notes)
                     .findFirst();
             return services.maintenance(id, isEnabled, earlier.orElse(request.parameter("reason")));

@@ -34,7 +34,8 @@ abstract class ServiceCommand implements Callable<Integer> {
                 new ServiceRemoveCommand(stdio),
                 new ServiceListCommand(stdio),
                 new ServiceReportCommand(stdio),
-                new ServiceMaintenanceCommand(stdio))) {
+                new ServiceMaintenanceCommand(stdio),
+                new ServiceSkipTurnsCommand(stdio))) {
             each.spec = each.node.addTo(each.define().flag("--json", "Print JSON.", on -> each.json = on));
             commands.add(each.spec);
         }

@@ -95,7 +95,8 @@ final class ServiceListCommand extends ServiceCommand {
     }
 
     private static String problem(CheckState check, String host) {
-        String subject = check.isMaintenance() ? "maintenance" : check.kind() + " check";
+        String subject =
+                check.isDraining() ? "draining" : check.isMaintenance() ? "maintenance" : check.kind() + " check";
         String detail = check.isMaintenance() ? check.notes() : check.output();
         String owner = check.serviceId().isEmpty() ? " of the " + host : "";
         return subject + owner + (detail.isEmpty() ? "" : ": " + detail);

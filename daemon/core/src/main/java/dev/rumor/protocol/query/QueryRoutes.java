@@ -84,7 +84,8 @@ final class QueryRoutes {
     private static boolean isAboutConsumers(Query query) {
         return query.topic() == Question.Topic.HANDLING.ordinal()
                 || query.topic() == Question.Topic.CONSUMERS.ordinal()
-                || query.topic() == Question.Topic.JOBS.ordinal();
+                || query.topic() == Question.Topic.JOBS.ordinal()
+                || query.topic() == Question.Topic.RESTARTS.ordinal();
     }
 
     private void expire() {

@@ -17,7 +17,8 @@ public interface Question {
         ACCESS(5),
         HANDLING(6),
         CONSUMERS(6),
-        JOBS(6);
+        JOBS(6),
+        RESTARTS(6);
 
         private final ClusterVersion since;
 

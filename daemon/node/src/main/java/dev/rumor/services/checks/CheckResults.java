@@ -59,6 +59,10 @@ public final class CheckResults {
         }
     }
 
+    public Optional<Latest> latest(String id) {
+        return Optional.ofNullable(results.get(id));
+    }
+
     /// A check can pass again before the reader has seen its failure.
     public Optional<Latest> lastFailure(String id) {
         return Optional.ofNullable(failures.get(id));

@@ -111,6 +111,14 @@ public final class CheckRunner {
         }
     }
 
+    /// Does nothing for a TTL check, or during a run.
+    public void runNow(Check check) {
+        Running known = running.get(check.id());
+        if (known != null) {
+            known.runOnce.run();
+        }
+    }
+
     /// Gives the check its initial status again.
     void restart(Check check) {
         Running known = running.get(check.id());
@@ -196,6 +204,7 @@ public final class CheckRunner {
         private boolean wasRefused;
         private boolean isOverdue;
         private boolean isStopped;
+        private Runnable runOnce = () -> {};
         private Runnable cancelTimer = () -> {};
         private Runnable cancelRemoval = () -> {};
 
@@ -230,8 +239,9 @@ public final class CheckRunner {
                 long nanos = START_DELAY_PER_CHECK.toNanos()
                         * running.size()
                         % definition.interval().toNanos();
-                cancelTimer =
-                        timers.schedule(Duration.ofNanos(nanos), () -> attempt(definition, new Thresholds(definition)));
+                Thresholds thresholds = new Thresholds(definition);
+                runOnce = () -> attempt(definition, thresholds);
+                cancelTimer = timers.schedule(Duration.ofNanos(nanos), () -> repeat(definition.interval()));
             }
         }
 
@@ -244,8 +254,12 @@ public final class CheckRunner {
             });
         }
 
+        private void repeat(Duration interval) {
+            cancelTimer = timers.schedule(interval, () -> repeat(interval));
+            runOnce.run();
+        }
+
         private void attempt(CheckDefinition definition, Thresholds thresholds) {
-            cancelTimer = timers.schedule(definition.interval(), () -> attempt(definition, thresholds));
             if (abortAttempt == null) {
                 long began = System.nanoTime();
                 abortAttempt = attempts.start(definition, result -> {

@@ -33,7 +33,14 @@ public final class OwnHealth {
     /// The evidence of the previous process, until all its checks run again.
     private CheckEvidence former;
 
+    /// Without the draining, which the next process must not take for maintenance.
     private HealthNotice published;
+
+    private HealthNotice announced;
+
+    /// The reason for each instance that a job drains.
+    private Map<String, String> draining = Map.of();
+
     private long due = HealthAnnouncer.NEVER;
     private Runnable cancelPublication = () -> {};
     private boolean isOutdated;
@@ -49,6 +56,7 @@ public final class OwnHealth {
         this.timers = timers;
         this.receiver = receiver;
         this.published = former.notice();
+        this.announced = published;
         this.announcer = new HealthAnnouncer(published, System.nanoTime());
     }
 
@@ -135,6 +143,16 @@ public final class OwnHealth {
         deadlines.remove(NoticeItems.checkKey(id));
     }
 
+    /// @param reasons by the id of the instance; they replace the previous ones
+    public void drain(Map<String, String> reasons) {
+        draining = reasons;
+        publish();
+    }
+
+    public Optional<CheckState> drainingOf(String id) {
+        return Optional.ofNullable(draining.get(id)).map(reason -> NoticeItems.drainingState(id, reason));
+    }
+
     private void changed(boolean affectsNotice) {
         isOutdated |= affectsNotice;
         publishBy(System.nanoTime() + BATCH_NANOS);
@@ -172,7 +190,11 @@ public final class OwnHealth {
         if (!notice.equals(published)) {
             published = notice;
             save();
-            receiver.accept(notice);
+        }
+        HealthNotice whole = NoticeItems.withDraining(notice, draining);
+        if (!whole.equals(announced)) {
+            announced = whole;
+            receiver.accept(whole);
         }
     }
 

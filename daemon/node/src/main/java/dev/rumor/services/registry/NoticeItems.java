@@ -8,7 +8,9 @@ import dev.rumor.protocol.health.HealthNotice.State;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,6 +26,11 @@ public final class NoticeItems {
     /// @param id empty for the member itself
     public static long instanceKey(String id) {
         return key("instance " + id);
+    }
+
+    /// Distinguishes draining from maintenance.
+    private static long drainingKey(String id) {
+        return key("draining " + id);
     }
 
     /// A client chooses its ids, and must not be able to find one with the key of another service.
@@ -44,6 +51,37 @@ public final class NoticeItems {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
+    /// Announces draining as maintenance, which earlier releases know too. A request of a client takes precedence.
+    ///
+    /// @param reasons by the id of the instance
+    public static HealthNotice withDraining(HealthNotice notice, Map<String, String> reasons) {
+        if (reasons.isEmpty()) {
+            return notice;
+        }
+        Map<Long, Item> items = new HashMap<>();
+        notice.items().forEach(item -> items.put(item.key(), item));
+        reasons.forEach((id, reason) -> {
+            if (notice.find(instanceKey(id))
+                    .filter(item -> item.state().isFailure())
+                    .isEmpty()) {
+                items.put(instanceKey(id), ofInstance(id, State.MAINTENANCE, reason));
+                items.put(drainingKey(id), new Item(drainingKey(id), State.MAINTENANCE, ""));
+            }
+        });
+        return HealthNotice.limited(notice.isUnchecked(), items.values());
+    }
+
+    public static CheckState drainingState(String id, String reason) {
+        return new CheckState(
+                CheckState.DRAINING_PREFIX + id,
+                "Draining",
+                CheckState.MAINTENANCE,
+                CheckStatus.CRITICAL,
+                reason,
+                "",
+                id);
+    }
+
     public static boolean removes(HealthNotice notice, String id) {
         return !notice.isEmpty()
                 && notice.find(instanceKey(id))
@@ -57,12 +95,16 @@ public final class NoticeItems {
             return stored;
         }
         Optional<Item> instance = notice.find(instanceKey(id));
+        boolean isDraining =
+                instance.isPresent() && notice.find(drainingKey(id)).isPresent();
         Stream<CheckState> kept = stored.stream()
-                .filter(check -> !check.isMaintenance() || instance.isEmpty())
+                .filter(check -> !check.isMaintenance() || instance.isEmpty() || isDraining)
                 .map(check -> apply(notice, check));
         Stream<CheckState> maintenance = instance.stream()
                 .filter(item -> item.state() == State.MAINTENANCE)
-                .map(item -> RegistrationEditor.maintenanceState(id, item.text()));
+                .map(item -> isDraining
+                        ? drainingState(id, item.text())
+                        : RegistrationEditor.maintenanceState(id, item.text()));
         return Stream.concat(kept, maintenance)
                 .sorted(Comparator.comparing(CheckState::id))
                 .toList();

@@ -5,6 +5,7 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.wire.frame.FieldLimits;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -31,6 +32,8 @@ public record ClientOperation<A, R>(
         BiFunction<Caller, A, CompletableFuture<R>> call,
         ReplyEncoder<A, R> encoder,
         Consumer<FieldLimits> limits) {
+
+    private static final Set<String> WRITES = Set.of("forget", "remove_consumer", "restart", "skip_turns");
 
     enum Size {
         /// A client can have thousands of these requests unanswered.
@@ -65,7 +68,7 @@ public record ClientOperation<A, R>(
 
     /// Only the operations that a granted token can use matter, see [Request#isWrite].
     boolean isWrite() {
-        return label.equals("forget") || label.equals("remove_consumer");
+        return WRITES.contains(label);
     }
 
     Request decode(ClientRequest request) {

@@ -6,12 +6,14 @@ import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.RestartRequest;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.client.protocol.JobMapper;
 import dev.rumor.proto.client.v2.AwaitJobsRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.JobsRequest;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
+import dev.rumor.proto.client.v2.SkipTurnsRequest;
 import dev.rumor.proto.client.v2.WatcherReport;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.FieldLimits;
@@ -60,7 +62,25 @@ final class JobOperations {
             limits -> limits.with(
                     RetainJobsRequest.getDescriptor(), RetainJobsRequest.JOBS_FIELD_NUMBER, JobFiles.MAX_DEFINITIONS));
 
-    static final List<ClientOperation<?, ?>> ALL = List.of(LIST, AWAIT, RETAIN);
+    static final ClientOperation<RestartRequest, RestartRequest.Reply> RESTART = new ClientOperation<>(
+            "restart",
+            "restart",
+            Size.LARGE,
+            ClientRequest::hasRestart,
+            request -> JobMapper.fromProtobuf(request.getRestart()),
+            (caller, step) -> caller.session().jobs().restart(step),
+            (reply, _, result) -> reply.setRestart(JobMapper.toProtobuf(result)));
+
+    static final ClientOperation<SkipTurnsRequest, List<String>> SKIP_TURNS = new ClientOperation<>(
+            "skip_turns",
+            "turns_skipped",
+            Size.LARGE,
+            ClientRequest::hasSkipTurns,
+            ClientRequest::getSkipTurns,
+            (caller, request) -> caller.session().jobs().skipTurns(request.getService()),
+            (reply, _, hosts) -> reply.getSkipTurnsBuilder().addAllHosts(hosts));
+
+    static final List<ClientOperation<?, ?>> ALL = List.of(LIST, AWAIT, RETAIN, RESTART, SKIP_TURNS);
 
     private JobOperations() {}
 

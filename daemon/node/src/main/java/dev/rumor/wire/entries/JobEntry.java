@@ -1,6 +1,9 @@
 package dev.rumor.wire.entries;
 
+import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobReport;
+import dev.rumor.client.Pacing;
+import dev.rumor.client.protocol.JobMapper;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.proto.entries.v1.JobValue;
@@ -23,7 +26,8 @@ public record JobEntry(
         String file,
         String directory,
         List<String> prefixes,
-        Optional<List<String>> signers) {
+        Optional<List<String>> signers,
+        Optional<Pacing> pacing) {
 
     private static final FieldLimits LIMITS = new FieldLimits(JobValue.getDescriptor())
             .with(JobValue.getDescriptor(), JobValue.PREFIXES_FIELD_NUMBER, JobReport.MAX_ITEMS)
@@ -48,8 +52,9 @@ public record JobEntry(
     }
 
     public byte[] encode() {
-        return JobValue.newBuilder()
-                .setName(name)
+        JobValue.Builder value = JobValue.newBuilder();
+        pacing.map(JobMessages::toProtobuf).ifPresent(value::setPacing);
+        return value.setName(name)
                 .setClient(client)
                 .setFile(file)
                 .setDirectory(directory)
@@ -71,7 +76,8 @@ public record JobEntry(
                     value.getFile(),
                     value.getDirectory(),
                     List.copyOf(value.getPrefixesList()),
-                    value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty()));
+                    value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty(),
+                    JobMapper.validPacing(value.getPacing())));
         } catch (MalformedException invalid) {
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RestartRequest;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RolloutCall;
@@ -124,6 +125,7 @@ public final class RequestRoundTrip {
             case ConsumerOperations.Acks acks ->
                 request.setAcknowledge(
                         ClientSide.encode(acks.consumer(), acks.connection(), acks.batch(), acks.awaitsSave()));
+            case RestartRequest step -> request.setRestart(ClientSide.encode(step));
             case JobFiles files -> request.setRetainJobs(ClientSide.encode(files));
             case RolloutCall call -> request.setRollout(ClientSide.encode(call));
             default -> throw new AssertionError("add a case for " + arguments.getClass());

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -121,6 +122,16 @@ final class RolloutGates {
                 && current(rollout, local).stream().noneMatch(Gate::isCommand);
     }
 
+    /// The progress of the jobs that take turns, as long as a job has no result for the staged values.
+    static JobRestarts.Progress progressOfRestarts(Rollout rollout, RolloutHost local) {
+        JobRestarts.Progress progress = local.restarts().progress(rollout.keys);
+        return progress.isOpen()
+                        && current(rollout, local).stream()
+                                .anyMatch(gate -> gate.isCommand() && gate.verdict() == Verdict.PENDING)
+                ? progress
+                : JobRestarts.Progress.NONE;
+    }
+
     /// Call this before any judgement.
     void updateOtherServices(long nanos) {
         others.update(beganNanos, sinceNanos, nanos);
@@ -169,11 +180,20 @@ final class RolloutGates {
         if (!isAwaited() || note.step() != Step.HEALTHY || !note.tested().isEmpty()) {
             return Optional.empty();
         }
+        return withRecoveryOf(gate -> received.isEmpty()
+                || nanos - gate.ageNanos() - receivedNanos < gate.period().toNanos());
+    }
+
+    /// Like [#interruption], for the checks that have failed in a run which began before the end of a reload.
+    Optional<RolloutNote> interruptionByJob() {
+        long reloadAge = local.restarts().reloadAgeNanos();
+        return reloadAge == Long.MAX_VALUE ? Optional.empty() : withRecoveryOf(gate -> gate.ageNanos() >= reloadAge);
+    }
+
+    private Optional<RolloutNote> withRecoveryOf(Predicate<Gate> isInterrupted) {
         List<String> names = counted.stream()
                 .filter(gate -> !gate.isCommand() && gate.verdict() == Verdict.FAILING)
-                .filter(gate -> received.isEmpty()
-                        || nanos - gate.ageNanos() - receivedNanos
-                                < gate.period().toNanos())
+                .filter(isInterrupted)
                 .map(Gate::name)
                 .toList();
         return names.isEmpty()

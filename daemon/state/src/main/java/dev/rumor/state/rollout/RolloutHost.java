@@ -81,6 +81,10 @@ public interface RolloutHost {
         return false;
     }
 
+    default JobRestarts restarts() {
+        return JobRestarts.NONE;
+    }
+
     /// This can take time for each instance in the cluster.
     ///
     /// @param services empty for all services, and the checks of the member itself

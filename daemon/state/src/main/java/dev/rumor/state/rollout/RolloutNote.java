@@ -63,6 +63,10 @@ record RolloutNote(
         return new RolloutNote(step, reason, newGates, newFailing, tested, hasReceived, unneeded, hasStoppedJob);
     }
 
+    RolloutNote withReason(String text) {
+        return new RolloutNote(step, text, gates, failing, tested, hasReceived, unneeded, hasStoppedJob);
+    }
+
     RolloutNote withJobs(BitSet newUnneeded, boolean isStopped) {
         return new RolloutNote(step, reason, gates, failing, tested, hasReceived, newUnneeded, isStopped);
     }

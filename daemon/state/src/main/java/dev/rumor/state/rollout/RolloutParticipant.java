@@ -9,6 +9,7 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.rollout.JobRestarts.Progress;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutNote.Step;
 import dev.rumor.state.rollout.RolloutProgress.Role;
@@ -239,6 +240,7 @@ final class RolloutParticipant {
     /// Leaves the rollout if a gate fails. Returns null unless the member still shows the values.
     @Nullable
     RolloutGates checkGates(Rollout rollout, Origin own) {
+        followRestarts(rollout);
         RolloutNote note = note(rollout);
         int position = note == null || note.hasLeft() ? -1 : rollout.position(own);
         if (note == null || position < 0) {
@@ -249,7 +251,11 @@ final class RolloutParticipant {
         RolloutGates gates =
                 new RolloutGates(rollout, rollout.targets().get(position), local, note, otherServices(rollout), since);
         gates.updateOtherServices(context.nanos());
-        Optional<RolloutNote> interruption = gates.interruption(context.nanos());
+        Optional<RolloutNote> byJob = gates.interruptionByJob();
+        if (byJob.isPresent()) {
+            soaks.computeIfAbsent(rollout.id, any -> newSoak(rollout)).interrupt(context.nanos());
+        }
+        Optional<RolloutNote> interruption = byJob.or(() -> gates.interruption(context.nanos()));
         if (interruption.isPresent()) {
             put(rollout.id, interruption.get());
             return checkGates(rollout, own);
@@ -260,6 +266,21 @@ final class RolloutParticipant {
                         || !isExcused(rollout, rollout.targets().get(position)))
                 .ifPresent(failure -> conclude(rollout, failure));
         return isShowing(rollout) ? gates : null;
+    }
+
+    /// The soak time begins when the jobs have restarted their programs.
+    private void followRestarts(Rollout rollout) {
+        RolloutNote note = note(rollout);
+        RolloutSoak soak = soaks.get(rollout.id);
+        if (note == null || soak == null) {
+            return;
+        }
+        soak.followReload(context.nanos(), local.restarts().reloadAgeNanos() == 0);
+        Progress now = note.step() == Step.SOAKING ? RolloutGates.progressOfRestarts(rollout, local) : Progress.NONE;
+        if (now.isOpen() || Progress.of(note).isOpen()) {
+            soak.restart(context.nanos());
+            put(rollout.id, note.withReason((now.isOpen() ? now : Progress.RESTARTED).text));
+        }
     }
 
     void withdraw(Rollout rollout, String reason) {
@@ -307,11 +328,15 @@ final class RolloutParticipant {
         boolean isNew = false;
         for (Rollout each : running) {
             RolloutNote note = note(each);
-            if (note != null && (note.step() != Step.SOAKING || !note.unneeded().isEmpty())) {
+            if (note != null
+                    && (note.step() != Step.SOAKING
+                            || !note.unneeded().isEmpty()
+                            || Progress.of(note) != Progress.NONE)) {
                 RolloutNote published = each.report(own);
                 reports.put(each.id, note.asReport());
                 isNew |= published == null
                         || published.step() != note.step()
+                        || Progress.of(published) != Progress.of(note)
                         || !published.hasResultsOf(note)
                         || !published.failing().equals(note.failing());
             }

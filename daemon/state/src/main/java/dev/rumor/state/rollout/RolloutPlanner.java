@@ -198,13 +198,21 @@ final class RolloutPlanner {
         }
         return new Deployment(
                 given.allowsUntested(),
-                deadline.isZero() ? request.soak().multipliedBy(maxSoaks()).plus(SPARE_TIME) : deadline,
+                deadline.isZero() ? defaultDeadline() : deadline,
                 given.approvals().stream()
                         .map(stages::indexOf)
                         .distinct()
                         .sorted()
                         .toList(),
                 given.guardsOtherServices());
+    }
+
+    private Duration defaultDeadline() {
+        int soaks = maxSoaks();
+        Duration turns =
+                host.restarts().longestTime(items.stream().map(Item::key).toList(), soaks);
+        Duration all = request.soak().multipliedBy(soaks).plus(turns).plus(SPARE_TIME);
+        return all.compareTo(RolloutDefinition.MAX_DEADLINE) < 0 ? all : RolloutDefinition.MAX_DEADLINE;
     }
 
     /// A wave that finds the first user of a key takes a soak time of its own.

@@ -35,6 +35,7 @@ final class RolloutSoak {
     private final ClusterClock clock;
     private final long durationNanos;
     private long beganNanos;
+    private boolean isInterrupted;
     private final List<Origin> presentBefore;
     private int neededPeers;
 
@@ -62,6 +63,20 @@ final class RolloutSoak {
         beganNanos = nanos;
         nextProbe = nanos + durationNanos;
         firstProbe = Long.MAX_VALUE;
+    }
+
+    /// A reload has made a check fail. The time for its recovery begins when that reload has ended.
+    void interrupt(long nanos) {
+        isInterrupted = true;
+        restart(nanos);
+    }
+
+    /// Later reloads do not count, because a job that follows instances can reload all the time.
+    void followReload(long nanos, boolean isReloading) {
+        if (isInterrupted) {
+            isInterrupted = isReloading;
+            restart(nanos);
+        }
     }
 
     long beganNanos() {

@@ -7,6 +7,7 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.rollout.JobRestarts.Progress;
 import dev.rumor.state.rollout.RolloutDefinition.Item;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutNote.Step;
@@ -29,6 +30,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,10 @@ final class RolloutTally {
     private final List<HostProgress> hosts = new ArrayList<>();
 
     private final SortedMap<String, List<String>> failedGates = new TreeMap<>();
+
+    /// The names of the soaking members.
+    private final SortedMap<Progress, List<String>> restarts = new TreeMap<>();
+
     private final BitSet tested;
     private final BitSet received = new BitSet();
     private final JobTally jobs;
@@ -98,6 +104,10 @@ final class RolloutTally {
             if (end == null) {
                 tested.or(report.tested());
             }
+        } else if (report != null && phase == HostPhase.SOAKING && end == null) {
+            reason = Progress.of(report).text;
+            restarts.computeIfAbsent(Progress.of(report), any -> new ArrayList<>())
+                    .add(name);
         }
         jobs.add(phase == HostPhase.HEALTHY || phase == HostPhase.SOAKING ? report : null);
         hosts.add(new HostProgress(target.origin(), target.stage(), target.hasGates(), phase, reason, role));
@@ -114,7 +124,10 @@ final class RolloutTally {
                     ? HostPhase.SILENT
                     : report.failing().isEmpty() ? HostPhase.HEALTHY : HostPhase.SOAKING;
         }
-        return isLate() ? HostPhase.SILENT : HostPhase.SOAKING;
+        // The soak time of a member whose job takes turns begins later.
+        boolean takesTurns =
+                report != null && Progress.of(report) != Progress.NONE && rollout.isReporter(target.origin());
+        return isLate() && !takesTurns ? HostPhase.SILENT : HostPhase.SOAKING;
     }
 
     private static String remark(Role role) {
@@ -337,6 +350,8 @@ final class RolloutTally {
             return "the advancing member " + rollout.advancer();
         } else if (isTooSilent()) {
             return "a report from " + names(required(HostPhase.SILENT));
+        } else if (restarts.containsKey(Progress.RESTARTING) || restarts.containsKey(Progress.WAITING)) {
+            return describeRestarts();
         } else if (rollout.isInWaves() && !jobs.searching(tested).isEmpty()) {
             List<String> keys = IntStream.range(0, rollout.keys.size())
                     .filter(jobs.sought(tested)::canTest)
@@ -357,6 +372,14 @@ final class RolloutTally {
                     + ", and then a passing gate (restart a program that reads only at its start)";
         }
         return awaitsApproval() ? "an approval" : "the next step of " + rollout.advancer();
+    }
+
+    private String describeRestarts() {
+        Stream<String> running =
+                Stream.ofNullable(restarts.get(Progress.RESTARTING)).map(all -> "the restart of " + abridge(all));
+        Stream<String> waiting =
+                Stream.ofNullable(restarts.get(Progress.WAITING)).map(all -> "the turn of " + abridge(all));
+        return Stream.concat(running, waiting).collect(Collectors.joining(", and "));
     }
 
     private Duration remaining() {

@@ -85,7 +85,10 @@ public final class DeployCommand extends RolloutCommand {
                 .option(uncheckedSyntax.spec())
                 .option(approvals)
                 .option(
-                        named("--deadline", "DURATION", "Abort after this time. Default: 30m plus the soak times."),
+                        named(
+                                "--deadline",
+                                "DURATION",
+                                "Abort after this time. Default: 30m plus the soak times and the turns of jobs."),
                         Quantity::parseTtl,
                         time -> deadline = time)
                 .flag(

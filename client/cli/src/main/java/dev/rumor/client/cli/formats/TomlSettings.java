@@ -84,6 +84,18 @@ public final class TomlSettings {
         return OptionalLong.empty();
     }
 
+    /// Like [#text], but also accepts a number without quotes.
+    public <T> Optional<T> textOrNumber(String name, Function<String, T> parse) {
+        if (!(fields.get(name) instanceof DocumentNode.Scalar value) || !value.isLiteral()) {
+            return text(name, parse);
+        }
+        try {
+            return Optional.of(parse.apply(value.text()));
+        } catch (IllegalArgumentException e) {
+            throw error(name, String.valueOf(e.getMessage()));
+        }
+    }
+
     /// The tables `[name."KEY"]` by their keys, in the order of the file.
     public Map<String, TomlSettings> tables(String name, List<String> known) {
         Map<String, TomlSettings> tables = new LinkedHashMap<>();

@@ -38,6 +38,11 @@ public final class ApplyStatus {
         };
     }
 
+    /// The attempt waits for other hosts, which has no time limit. Call [#started] afterwards.
+    public synchronized void waiting() {
+        current = () -> lastProblem;
+    }
+
     /// @param problem is not called during a later attempt, so it can look at the files
     public synchronized void finished(Supplier<String> problem) {
         current = problem;

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,6 +41,7 @@ public final class KeyStateBuilder {
     private final Map<String, RecordId> completed = new LinkedHashMap<>();
 
     private final Set<String> reverted = new HashSet<>();
+    private Optional<KeyValue> lastDeletion = Optional.empty();
 
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
@@ -78,7 +80,12 @@ public final class KeyStateBuilder {
             // After a change of the node, a value can be staged again.
             stagedBefore.forEach(each -> completed.remove(each.key(), each.id()));
             KeyWrites writes = new KeyWrites(
-                    new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed), Set.copyOf(reverted), readable);
+                    new TreeMap<>(keys),
+                    Map.copyOf(staged),
+                    Map.copyOf(completed),
+                    Set.copyOf(reverted),
+                    readable,
+                    lastDeletion);
             states.accept(KeyState.of(keys, hadKeys, cursor)
                     .at(live.cursor(), withdrawals)
                     .with(writes));
@@ -93,6 +100,12 @@ public final class KeyStateBuilder {
         }
         if (value.isDeleted()) {
             keys.remove(value.key());
+            if (!attributes.isStaged()
+                    && lastDeletion
+                            .filter(last -> last.time().isAfter(value.time()))
+                            .isEmpty()) {
+                lastDeletion = Optional.of(value);
+            }
         } else {
             keys.put(value.key(), value);
             hadKeys = true;

@@ -54,7 +54,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private final OptionSpec with = CommandBuilder.repeatable(
             "--with", "PREFIX=DIR", "With --dry-run: use this directory instead of the keys of the prefix.");
     private final NodeOptions node = new NodeOptions();
-    private final Turns turns = new Turns();
+    private final ProgramLocks locks = new ProgramLocks();
     private final Stdio stdio;
     private final CommandSpec spec;
     private Path path = Path.of("");
@@ -170,7 +170,7 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private boolean applyOnce(Job job) throws IOException, InterruptedException {
-        try (JobRun run = new JobRun(job, node, turns, log(job))) {
+        try (JobRun run = new JobRun(job, node, locks, log(job))) {
             Runtime.getRuntime().addShutdownHook(new Thread(run::close, "rumor-stop-job"));
             return run.applyOnce();
         }

@@ -56,7 +56,7 @@ final class BeforeStart implements AutoCloseable {
 
     private boolean prepare(Job job) throws InterruptedException {
         Consumer<String> jobLog = RunningJobs.logOf(job, log);
-        try (JobRun opened = new JobRun(job, node, new Turns(), jobLog)) {
+        try (JobRun opened = new JobRun(job, node, new ProgramLocks(), jobLog)) {
             run = Optional.of(opened);
             boolean isCurrent = install(opened, jobLog);
             if (!opened.hasFiles()) {

@@ -43,7 +43,7 @@ final class ChangeSearch {
 
         /// Waits for the end of the pause between reloads. Returns false if the search must end for an urgent
         /// change.
-        boolean awaitTurn();
+        boolean awaitPause();
 
         /// Returns the program to files whose data is unknown.
         void reloadPrevious() throws StepFailure;
@@ -181,7 +181,7 @@ final class ChangeSearch {
         boolean mayTry = works
                 && failures.size() < maxFailures
                 && System.nanoTime() - startNanos < MAX_TIME.toNanos()
-                && steps.awaitTurn();
+                && steps.awaitPause();
         if (changes.isEmpty()
                 || mayTry
                         && attempt(new JobData(base.keys(), replace(base.instances(), changes, target.instances())))) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.LocalHost;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.watch.FileLayout;
 import java.nio.ByteBuffer;
@@ -26,7 +27,8 @@ record Job(
         Map<String, ByteBuffer> localFiles,
         Optional<Path> identity,
         Target target,
-        Commands commands) {
+        Commands commands,
+        Optional<Pacing> pacing) {
 
     /// @param prefixes with placeholders, the strongest last
     /// @param line in the job file

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.cli.formats.TomlSettings;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 final class JobFile {
     private static final String SERVICE = "service:";
     private static final String MATCH = "match";
+    private static final String RESTARTS = "restarts";
     private static final int MAX_SOURCES = 32;
     private static final List<String> SETTINGS = List.of(
             "sources",
@@ -43,6 +45,9 @@ final class JobFile {
             "timeout",
             "confirm_timeout",
             "pause",
+            RESTARTS,
+            "restart_limit",
+            "drain",
             "signers",
             "identity",
             "allow_unsigned",
@@ -90,7 +95,10 @@ final class JobFile {
                     "identity",
                     "a changed template could publish the secrets; add 'signers', or allow_unsigned = true");
         }
-        return new Job(name, sources, patterns, local, identity, target(identity.isPresent(), directories), commands());
+        Job.Target target = target(identity.isPresent(), directories);
+        Optional<String> restarts = settings.text(RESTARTS, Pacing::parseName);
+        Job.Commands commands = commands(restarts.isPresent());
+        return new Job(name, sources, patterns, local, identity, target, commands, pacing(restarts, sources, commands));
     }
 
     private Job.Sources sources() {
@@ -195,15 +203,46 @@ final class JobFile {
         return table.text("owner", Function.identity());
     }
 
-    private Job.Commands commands() {
+    /// A program needs longer to start than to reload.
+    private Job.Commands commands(boolean restarts) {
         return new Job.Commands(
                 text("check"),
                 text("reload"),
                 text("confirm"),
                 settings.text("timeout", Quantity::parseTimeout).orElse(Duration.ofMinutes(5)),
-                settings.text("confirm_timeout", Quantity::parseTimeout).orElse(Duration.ofSeconds(10)),
-                settings.text("pause", text -> text.matches("0m?s?") ? Duration.ZERO : Quantity.parseTimeout(text))
-                        .orElse(Duration.ofSeconds(1)));
+                settings.text("confirm_timeout", Quantity::parseTimeout).orElse(Duration.ofSeconds(restarts ? 60 : 10)),
+                settings.text("pause", JobFile::timeOrZero).orElse(Duration.ofSeconds(1)));
+    }
+
+    private static Duration timeOrZero(String text) {
+        return text.matches("0m?s?") ? Duration.ZERO : Quantity.parseTimeout(text);
+    }
+
+    private Optional<Pacing> pacing(Optional<String> restarts, Job.Sources sources, Job.Commands commands) {
+        Optional<String> limit = settings.textOrNumber("restart_limit", Pacing::parseLimit);
+        Optional<Duration> drain = settings.text("drain", JobFile::timeOrZero);
+        if (restarts.isEmpty()) {
+            if (limit.isPresent() || drain.isPresent()) {
+                throw settings.error(
+                        limit.isPresent() ? "restart_limit" : "drain", "needs 'restarts' with the name of a service");
+            }
+            return Optional.empty();
+        } else if (commands.reload().isEmpty()) {
+            throw settings.error(RESTARTS, "needs a 'reload' that restarts the program");
+        } else if (restarts.get().startsWith(SERVICE)) {
+            throw settings.error(RESTARTS, "must be the name of the service, without '" + SERVICE + "'");
+        } else if (sources.services().contains(restarts.get().toLowerCase(Locale.ROOT))) {
+            throw settings.error(
+                    RESTARTS,
+                    "the job also has the source '" + SERVICE + restarts.get()
+                            + "', so each restart would cause further ones; let the program find its peers in DNS");
+        }
+        return Optional.of(new Pacing(
+                restarts.get(),
+                limit.orElse("25%"),
+                drain.orElse(Duration.ofSeconds(5)),
+                commands.timeout(),
+                commands.confirmTimeout()));
     }
 
     private Optional<String> text(String name) {

@@ -27,6 +27,7 @@ final class JobResults {
     private @Nullable KeyState applied;
 
     private JobReport.Result result = JobReport.Result.NONE;
+    private JobReport.Activity activity = JobReport.Activity.IDLE;
 
     /// Create it before the job opens its watch.
     JobResults(JobReport description, Consumer<JobReport> daemon) {
@@ -42,7 +43,16 @@ final class JobResults {
                 JobList.directoryOf(job),
                 prefixes,
                 sources.signers(),
-                JobReport.Result.NONE);
+                JobReport.Result.NONE,
+                job.pacing(),
+                JobReport.Activity.IDLE);
+    }
+
+    synchronized void setActivity(JobReport.Activity current) {
+        if (!current.equals(activity)) {
+            activity = current;
+            daemon.accept(description.with(result, activity));
+        }
     }
 
     /// The job does not run for a repeated state, but the result also holds for the cursor of that state.
@@ -70,7 +80,7 @@ final class JobResults {
             applied = null;
         }
         result = new JobReport.Result(cursor, last.failure(), last.installed(), applied == null, last.omitsInstances());
-        daemon.accept(description.with(result));
+        daemon.accept(description.with(result, activity));
     }
 
     /// A staged value counts before any other, so that the list shows the hosts of a rollout.

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.apply;
 import dev.rumor.client.Address;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.LocalHost;
@@ -38,18 +39,18 @@ final class JobRun implements AutoCloseable {
     private final NodeOptions node;
     private final Consumer<String> log;
     private final FileSet files;
-    private final Turns.Turn turn;
+    private final ProgramLocks.Lock lock;
     private final List<Address> addresses;
     private final ApplyStatus status = new ApplyStatus(System::nanoTime);
     private volatile Optional<JobSources> sources = Optional.empty();
     private volatile Optional<KeyScope> scope = Optional.empty();
 
     /// Undoes an interrupted change, also if the daemon is down.
-    JobRun(Job job, NodeOptions node, Turns turns, Consumer<String> log) throws IOException {
+    JobRun(Job job, NodeOptions node, ProgramLocks locks, Consumer<String> log) throws IOException {
         this.job = job;
         this.node = node;
         this.log = log;
-        turn = turns.of(job.commands());
+        lock = locks.of(job.commands());
         addresses = node.addresses();
         Job.Target target = job.target();
         Path directory =
@@ -95,18 +96,25 @@ final class JobRun implements AutoCloseable {
     }
 
     private boolean applyOnce(boolean defersReload) throws InterruptedException {
+        try (Reloads reloads =
+                defersReload ? Reloads.UNOBSERVED : paced(any -> {}).orElse(Reloads.UNOBSERVED)) {
+            return applyOnce(defersReload, reloads);
+        }
+    }
+
+    private boolean applyOnce(boolean defersReload, Reloads reloads) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
-        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
+        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, log);
         if (defersReload) {
             updater.deferReload();
         }
         JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
         JobUpdater.Outcome outcome;
-        turn.take();
+        lock.take();
         try {
             outcome = updater.update(state.keys(), state.instances(), false);
         } finally {
-            turn.release();
+            lock.release();
         }
         if (!outcome.problem().isEmpty()) {
             log.accept(outcome.problem());
@@ -119,10 +127,10 @@ final class JobRun implements AutoCloseable {
     /// @param started runs when the job has all its connections
     void follow(Runnable started) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
-        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitTurn, log);
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
         JobResults results = new JobResults(JobResults.describe(job, layers.watched()), reporter::describeJob);
         try (reporter;
+                Reloads reloads = paced(results::setActivity).orElseGet(() -> new ReportedReloads(results, reporter));
                 KeyWatch watch = reporter.openJob(
                         job.name(),
                         layers.watched(),
@@ -133,6 +141,7 @@ final class JobRun implements AutoCloseable {
                         log);
                 CommandGate gate = new CommandGate(watch, () -> scope.ifPresent(watch::reportScope));
                 JobSources opened = new JobSources(watch, job.sources().services())) {
+            JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, log);
             status.setListener(reporter::reportNow);
             opened.start(node, updater.savedCursor(), state -> {
                 gate.received(state);
@@ -144,12 +153,53 @@ final class JobRun implements AutoCloseable {
         }
     }
 
+    private Optional<Reloads> paced(Consumer<JobReport.Activity> activities) {
+        return job.pacing()
+                .map(pacing ->
+                        new PacedReloads(pacing, new RestartLease(job, pacing, node), new Paced(activities), log));
+    }
+
+    private final class Paced implements PacedReloads.Run {
+        private final Consumer<JobReport.Activity> activities;
+
+        Paced(Consumer<JobReport.Activity> activities) {
+            this.activities = activities;
+        }
+
+        @Override
+        public void report(JobReport.Activity activity) {
+            activities.accept(activity);
+        }
+
+        @Override
+        public boolean hasChanged() {
+            return sources.filter(JobSources::hasChanged).isPresent();
+        }
+
+        @Override
+        public boolean hasNewKeys() {
+            return sources.filter(JobSources::hasNewKeys).isPresent();
+        }
+
+        @Override
+        public void suspend() {
+            status.waiting();
+            lock.release();
+        }
+
+        @Override
+        public void resume() throws InterruptedException {
+            status.started(job.commands().timeout(), this::hasChanged);
+            lock.take();
+        }
+    }
+
     /// The files and the program agree during a pause, so other jobs of the program can run.
-    private boolean awaitTurn(long nanos) {
-        turn.release();
+    private boolean awaitPause(long nanos) {
+        lock.release();
         try {
-            boolean continues = sources.map(each -> each.awaitTurn(nanos)).orElse(true);
-            turn.take();
+            boolean continues = sources.map(each -> each.awaitPause(nanos)).orElse(true);
+            lock.take();
             return continues;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -185,15 +235,17 @@ final class JobRun implements AutoCloseable {
             status.started(job.commands().timeout(), opened::hasChanged);
             JobSources.State state;
             JobUpdater.Outcome outcome;
-            turn.take();
+            lock.take();
             try {
-                state = opened.take(retryNanos); // the sources can change while the job waits for its turn
+                state = opened.take(retryNanos); // the sources can change while the job waits for its lock
                 if (!state.host().equals(Optional.of(host)) || isOutdated()) {
                     return;
                 }
                 outcome = updater.update(state.keys(), state.instances(), state.isRetry());
+            } catch (Reloads.Outdated e) {
+                continue;
             } finally {
-                turn.release();
+                lock.release();
             }
             if (files.hasMoved()) {
                 return; // the next run reports the result for the new directory

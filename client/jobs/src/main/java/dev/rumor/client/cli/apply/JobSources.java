@@ -40,6 +40,7 @@ final class JobSources implements AutoCloseable {
     private Optional<LocalHost> host = Optional.empty();
     private @Nullable RuntimeException failure;
     private boolean hasChanged;
+    private boolean hasNewKeys;
     private boolean mustRetry;
 
     /// The return to the stable values protects this host, so it does not wait for the pause.
@@ -75,7 +76,8 @@ final class JobSources implements AutoCloseable {
     }
 
     private synchronized void setKeys(KeyState state) {
-        hasChanged |= keys == null || !state.repeats(keys) || !host.equals(keyWatch.host());
+        hasNewKeys |= keys == null || !state.repeats(keys);
+        hasChanged |= hasNewKeys || !host.equals(keyWatch.host());
         hasWithdrawal |= keys != null && state.withdrawals() != keys.withdrawals();
         keys = state;
         host = keyWatch.host();
@@ -93,7 +95,11 @@ final class JobSources implements AutoCloseable {
     }
 
     synchronized boolean hasChanged() {
-        return hasChanged;
+        return hasChanged || failure != null;
+    }
+
+    synchronized boolean hasNewKeys() {
+        return hasNewKeys;
     }
 
     /// Waits until all sources are known, and then for a change or a retry. Returns false if the limit ends first.
@@ -130,7 +136,7 @@ final class JobSources implements AutoCloseable {
     }
 
     /// Waits until this time. Returns false at once if a rollout has withdrawn its values.
-    synchronized boolean awaitTurn(long nanos) {
+    synchronized boolean awaitPause(long nanos) {
         try {
             while (!hasWithdrawal && nanos - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, nanos - System.nanoTime());
@@ -151,6 +157,7 @@ final class JobSources implements AutoCloseable {
         SortedMap<String, Instance> all = new TreeMap<>();
         instances.values().forEach(all::putAll);
         hasChanged = false;
+        hasNewKeys = false;
         hasWithdrawal = false;
         mustRetry = false;
         return new State(Objects.requireNonNull(keys), host, all, isRetry);

@@ -16,17 +16,17 @@ final class JobThread {
 
     final Job job;
     private final NodeOptions node;
-    private final Turns turns;
+    private final ProgramLocks locks;
     private final Consumer<String> log;
     private final Thread thread;
     private volatile Optional<JobRun> run = Optional.empty();
     private volatile boolean isStopped;
 
     /// @param predecessor the stopped version of the job, which must release the directory first
-    JobThread(Job job, @Nullable JobThread predecessor, NodeOptions node, Turns turns, Consumer<String> log) {
+    JobThread(Job job, @Nullable JobThread predecessor, NodeOptions node, ProgramLocks locks, Consumer<String> log) {
         this.job = job;
         this.node = node;
-        this.turns = turns;
+        this.locks = locks;
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
         thread = new Thread(() -> repeat(earlier), "rumor-job");
@@ -59,7 +59,7 @@ final class JobThread {
     }
 
     private void runOnce(ProblemReport report) throws InterruptedException {
-        try (JobRun opened = new JobRun(job, node, turns, log)) {
+        try (JobRun opened = new JobRun(job, node, locks, log)) {
             run = Optional.of(opened);
             if (!isStopped) {
                 opened.follow(() -> report.set(""));

@@ -49,6 +49,7 @@ final class JobUpdater {
     private final FileSet files;
     private final Renderer renderer;
     private final Pipeline pipeline;
+    private final Reloads reloads;
     private final ChangeSearch search;
     private final SavedData saved;
     private final Path rolloutFile;
@@ -64,11 +65,17 @@ final class JobUpdater {
     private Set<String> lastOmitted = Set.of();
 
     JobUpdater(
-            Layers layers, FileSet files, Map<String, String> connection, LongPredicate pause, Consumer<String> log) {
+            Layers layers,
+            FileSet files,
+            Map<String, String> connection,
+            LongPredicate pause,
+            Reloads reloads,
+            Consumer<String> log) {
+        this.reloads = reloads;
         this.layers = layers;
         this.files = files;
         renderer = new Renderer(layers.job(), false, log);
-        pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, log);
+        pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, reloads, log);
         search = new ChangeSearch(pipeline, HostLookups::unresolved);
         saved = new SavedData(files.privateDirectory(), layers);
         search.working = saved.data();
@@ -91,9 +98,11 @@ final class JobUpdater {
     }
 
     /// @param isRetry whether to try the changes again that have failed
+    /// @throws Reloads.Outdated if the caller has to repeat the call with a newer state
     Outcome update(KeyState state, SortedMap<String, Instance> instances, boolean isRetry) {
         boolean isNew = attempted == null || !state.repeats(attempted);
-        attempted = state;
+        attempted = null; // the keys remain new if the search ends without a result
+        reloads.beginUpdate(state.writes().newestId());
         if (isNew || isRetry) {
             chooseKeys(state);
         }
@@ -105,6 +114,8 @@ final class JobUpdater {
             renderer.readPrefixes.clear();
         }
         ChangeSearch.Result result = search(instances, isNew);
+        attempted = state;
+        reloads.endUpdate(result.failure().filter(each -> each.wasReloaded).isPresent());
         Optional<StepFailure> failure = refusal.or(result::failure)
                 .or(() -> emptiedService(instances, result))
                 .or(() -> unsignedRollout(state));

@@ -33,19 +33,22 @@ final class Pipeline implements ChangeSearch.Steps {
     private final Map<String, String> environment;
     private final Consumer<String> log;
     private final LongPredicate pause;
+    private final Reloads reloads;
     private long pauseEndNanos = System.nanoTime();
     private boolean defersReload;
 
     /// @param connection see [ChangeCommand#connection]
-    /// @param pause see [JobSources#awaitTurn]
+    /// @param pause see [JobSources#awaitPause]
     Pipeline(
             Job job,
             Renderer renderer,
             FileSet files,
             Map<String, String> connection,
             LongPredicate pause,
+            Reloads reloads,
             Consumer<String> log) {
         this.pause = pause;
+        this.reloads = reloads;
         this.job = job;
         this.renderer = renderer;
         this.files = files;
@@ -74,25 +77,52 @@ final class Pipeline implements ChangeSearch.Steps {
     private void apply(Installation installation, String revision, boolean mustCheck) throws StepFailure {
         environment.put("RUMOR_REVISION", revision);
         try {
-            installation.run();
-            int changed = files.unconfirmed().size();
-            if (changed > 0 || mustCheck) {
-                run("check", job.commands().check());
+            int changed = installAndCheck(installation, mustCheck);
+            if (changed > 0 && !defersReload && !reloads.mayReload()) {
+                files.restore(false); // a program that starts by itself must not get the files before its turn
+                reloads.awaitTurn();
+                changed = installAndCheck(installation, mustCheck);
             }
-            boolean reloads = changed > 0 && !defersReload;
-            if (reloads) {
-                reload();
-                if (!revision.isEmpty()) {
-                    confirm();
-                }
+            boolean needsReload = changed > 0 && !defersReload;
+            if (needsReload) {
+                reloadAndConfirm(!revision.isEmpty());
             }
             files.commit(!defersReload);
-            if (reloads && !revision.isEmpty()) {
+            if (needsReload && !revision.isEmpty()) {
                 log.accept((mustCheck ? "recovered from a failure with" : "applied") + " revision " + revision
                         + ", which changes " + changed + (changed == 1 ? " file" : " files"));
             }
         } catch (StepFailure | IOException | RumorException e) {
             throw undo(e);
+        }
+    }
+
+    /// Returns the number of files that the program lacks.
+    private int installAndCheck(Installation installation, boolean mustCheck) throws IOException, StepFailure {
+        installation.run();
+        int changed = files.unconfirmed().size();
+        if (changed > 0 || mustCheck) {
+            run("check", job.commands().check());
+        }
+        return changed;
+    }
+
+    private void reloadAndConfirm(boolean canConfirm) throws IOException, StepFailure {
+        if (job.commands().reload().isEmpty() && job.commands().confirm().isEmpty()) {
+            return;
+        }
+        reloads.beginReload();
+        try {
+            reload();
+            if (canConfirm) {
+                confirm();
+            }
+            reloads.awaitHealth();
+        } catch (Reloads.Outdated e) {
+            files.restore(true);
+            throw e;
+        } finally {
+            reloads.endReload();
         }
     }
 
@@ -108,7 +138,7 @@ final class Pipeline implements ChangeSearch.Steps {
     }
 
     @Override
-    public boolean awaitTurn() {
+    public boolean awaitPause() {
         return pause.test(pauseEndNanos);
     }
 
@@ -167,6 +197,7 @@ final class Pipeline implements ChangeSearch.Steps {
                 }
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+            reloads.requireCurrent();
         }
     }
 

@@ -30,7 +30,7 @@ final class RunningJobs implements AutoCloseable {
     private final Path path;
     private final NodeOptions node;
     private final Consumer<String> log;
-    private final Turns turns = new Turns();
+    private final ProgramLocks locks = new ProgramLocks();
     private final Map<String, JobThread> threads = new TreeMap<>();
     private final RunningHandlers handlers;
     private final JobRetention retention;
@@ -160,7 +160,7 @@ final class RunningJobs implements AutoCloseable {
         });
         list.jobs()
                 .forEach((name, job) -> threads.computeIfAbsent(
-                        name, any -> new JobThread(job, before.get(name), node, turns, logOf(job, log))));
+                        name, any -> new JobThread(job, before.get(name), node, locks, logOf(job, log))));
         handlers.update(list);
         retention.set(list.describe(path));
         return unchanged;

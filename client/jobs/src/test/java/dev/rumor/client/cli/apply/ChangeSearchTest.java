@@ -44,7 +44,7 @@ class ChangeSearchTest implements ChangeSearch.Steps {
     }
 
     @Override
-    public boolean awaitTurn() {
+    public boolean awaitPause() {
         return true;
     }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.LocalHost;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.cli.watch.FileLayout.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,12 +41,40 @@ class JobFileTest {
             files = ['./absent.peb'] | does not exist
             identity = 'a.toml'      | allow_unsigned
             allow_unsigned = 'yes'   | true or false
+            restarts = 'shop'        | needs a 'reload'
+            drain = '1s'             | needs 'restarts'
+            restart_limit = 2        | needs 'restarts'
+            restart_limit = 0        | a share from 1% to 100%
+            restart_limit = '101%'   | a share from 1% to 100%
+            restart_limit = 0.25     | a share from 1% to 100%
             """)
     void anErrorNamesTheLineAndTheCause(String line, String cause) throws IOException {
         assertThat(read("a.toml", "\uFEFF# reload = 1\r\nsources = ['a/']\r\n" + line + "\r\n")
                         .errors()
                         .get("a"))
                 .contains("a.toml: line 3: ", cause);
+    }
+
+    @Test
+    void aJobThatRestartsHasItsOwnDefaults() throws IOException {
+        String job = "sources = ['a/']\nreload = 'x'\nrestarts = 'shop'\n";
+        Duration timeout = Duration.ofMinutes(5);
+
+        assertThat(read("a.toml", job).jobs().get("a").pacing())
+                .contains(new Pacing("shop", "25%", Duration.ofSeconds(5), timeout, Duration.ofMinutes(1)));
+        assertThat(read("a.toml", job + "restart_limit = 3\ndrain = '0s'\nconfirm_timeout = '5m'")
+                        .jobs()
+                        .get("a")
+                        .pacing())
+                .contains(new Pacing("shop", "3", Duration.ZERO, timeout, timeout));
+    }
+
+    @Test
+    void aJobCannotFollowTheServiceThatItRestarts() throws IOException {
+        assertThat(read("a.toml", "sources = ['a/', 'service:shop']\nreload = 'x'\nrestarts = 'Shop'")
+                        .errors()
+                        .get("a"))
+                .contains("line 3: restarts: ", "each restart would cause further ones");
     }
 
     @Test

@@ -31,7 +31,7 @@ class JobResultsTest {
             RecordId id = new RecordId("n1~k3f9x2", number);
             values.put(key, new KeyValue(key, new byte[0], id, Instant.ofEpochMilli(number), Optional.empty(), false));
         }
-        KeyWrites writes = new KeyWrites(values, Map.of(), Map.of(), Set.of(), List.of(""));
+        KeyWrites writes = new KeyWrites(values, Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
         return new KeyState(String.join(" ", keys), new TreeMap<>(), true, cursor, cursor, 0, writes, null);
     }
 

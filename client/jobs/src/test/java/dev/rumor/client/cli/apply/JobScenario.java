@@ -33,6 +33,7 @@ abstract class JobScenario {
     final List<String> log = new ArrayList<>();
     final SortedMap<String, Instance> instances = new TreeMap<>();
     String settings = "";
+    Reloads reloads = Reloads.UNOBSERVED;
     JobUpdater.Outcome outcome;
 
     @TempDir
@@ -112,7 +113,7 @@ abstract class JobScenario {
         if (files == null) {
             Job job = job();
             files = new FileSet(job.target().layout(file("")), "job", log::add);
-            updater = new JobUpdater(new Layers(job, HOST), files, Map.of(), nanos -> true, log::add);
+            updater = new JobUpdater(new Layers(job, HOST), files, Map.of(), nanos -> true, reloads, log::add);
         }
         outcome = updater.update(state(), new TreeMap<>(instances), false);
         return outcome.failure().map(CommandGate.Failure::reason).orElse("");

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-class TurnsTest {
-    private final Turns turns = new Turns();
+class ProgramLocksTest {
+    private final ProgramLocks locks = new ProgramLocks();
     private final List<String> order = new CopyOnWriteArrayList<>();
 
-    private Turns.Turn turn(String check, String reload) {
-        return turns.of(new Job.Commands(
+    private ProgramLocks.Lock lock(String check, String reload) {
+        return locks.of(new Job.Commands(
                 Optional.ofNullable(check),
                 Optional.ofNullable(reload),
                 Optional.empty(),
@@ -22,17 +22,17 @@ class TurnsTest {
                 Duration.ZERO));
     }
 
-    /// Returns when the job has had its turn, or waits for it.
+    /// Returns when the job has had its lock, or waits for it.
     private Thread run(String name, String check, String reload) {
-        Turns.Turn turn = turn(check, reload);
+        ProgramLocks.Lock lock = lock(check, reload);
         Thread thread = new Thread(() -> {
             try {
-                turn.take();
+                lock.take();
                 order.add(name);
             } catch (InterruptedException e) {
                 order.add("stopped " + name);
             } finally {
-                turn.release();
+                lock.release();
             }
         });
         thread.start();
@@ -44,7 +44,7 @@ class TurnsTest {
 
     @Test
     void onlyJobsThatShareACommandWithTheRunningOneWait() throws InterruptedException {
-        Turns.Turn running = turn("check", "reload");
+        ProgramLocks.Lock running = lock("check", "reload");
         running.take();
         Thread sameCheck = run("same check", " check\n", "other reload");
         Thread sameReload = run("same reload", null, "reload");
@@ -60,7 +60,7 @@ class TurnsTest {
 
     @Test
     void aBusyJobCannotOvertakeTheWaitingOnes() throws InterruptedException {
-        Turns.Turn busy = turn("check", null);
+        ProgramLocks.Lock busy = lock("check", null);
         busy.take();
         run("first", "check", null);
         run("second", "check", null);
@@ -70,8 +70,8 @@ class TurnsTest {
     }
 
     @Test
-    void aJobThatStopsWhileItWaitsDoesNotEndTheTurnOfAnother() throws InterruptedException {
-        Turns.Turn running = turn("check", null);
+    void aJobThatStopsWhileItWaitsDoesNotReleaseTheLockOfAnother() throws InterruptedException {
+        ProgramLocks.Lock running = lock("check", null);
         running.take();
         Thread stopped = run("first", "check", null);
         stopped.interrupt();

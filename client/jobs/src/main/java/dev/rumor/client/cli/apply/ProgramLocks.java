@@ -13,37 +13,37 @@ import org.jspecify.annotations.NullMarked;
 /// file that the check of another job is about to refuse. Jobs belong to one program if they share their `check` or
 /// their `reload`.
 @NullMarked
-final class Turns {
+final class ProgramLocks {
     private final Set<String> busyCommands = new HashSet<>();
-    private final List<Turn> waiting = new ArrayList<>();
+    private final List<Lock> waiting = new ArrayList<>();
 
-    Turn of(Job.Commands commands) {
-        return new Turn(Stream.concat(commands.check().stream(), commands.reload().stream())
+    Lock of(Job.Commands commands) {
+        return new Lock(Stream.concat(commands.check().stream(), commands.reload().stream())
                 .map(String::strip)
                 .collect(Collectors.toSet()));
     }
 
     /// The right of one job to change its files and to run its commands.
-    final class Turn {
+    final class Lock {
         private final Set<String> commands;
         private boolean isTaken;
 
-        private Turn(Set<String> commands) {
+        private Lock(Set<String> commands) {
             this.commands = commands;
         }
 
         void take() throws InterruptedException {
-            synchronized (Turns.this) {
+            synchronized (ProgramLocks.this) {
                 waiting.add(this);
                 try {
                     while (!isNext()) {
-                        Turns.this.wait();
+                        ProgramLocks.this.wait();
                     }
                     busyCommands.addAll(commands);
                     isTaken = true;
                 } finally {
                     waiting.remove(this);
-                    Turns.this.notifyAll();
+                    ProgramLocks.this.notifyAll();
                 }
             }
         }
@@ -52,7 +52,7 @@ final class Turns {
         private boolean isNext() {
             return isFree()
                     && waiting.subList(0, waiting.indexOf(this)).stream()
-                            .filter(Turn::isFree)
+                            .filter(Lock::isFree)
                             .allMatch(earlier -> Collections.disjoint(earlier.commands, commands));
         }
 
@@ -60,13 +60,13 @@ final class Turns {
             return Collections.disjoint(busyCommands, commands);
         }
 
-        /// Does nothing unless the turn is taken.
+        /// Does nothing unless the lock is taken.
         void release() {
-            synchronized (Turns.this) {
+            synchronized (ProgramLocks.this) {
                 if (isTaken) {
                     isTaken = false;
                     busyCommands.removeAll(commands);
-                    Turns.this.notifyAll();
+                    ProgramLocks.this.notifyAll();
                 }
             }
         }

@@ -1,0 +1,46 @@
+package dev.rumor.jobs;
+
+import dev.rumor.client.JobReport.Activity;
+import dev.rumor.client.Pacing;
+import dev.rumor.state.rollout.JobRestarts;
+import dev.rumor.wire.entries.JobEntry;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/// Gives the rollouts the reloads of the jobs of this member, and the pacing of those of all members.
+record ReportedRestarts(LocalJobs local, JobRegistry registry) implements JobRestarts {
+
+    @Override
+    public long reloadAgeNanos() {
+        return local.reloadAgeNanos();
+    }
+
+    @Override
+    public Progress progress(List<String> keys) {
+        List<Activity.Kind> kinds =
+                local.activities(keys).stream().map(Activity::kind).toList();
+        if (kinds.contains(Activity.Kind.RESTARTING)) {
+            return Progress.RESTARTING;
+        }
+        return kinds.contains(Activity.Kind.WAITING) ? Progress.WAITING : Progress.NONE;
+    }
+
+    /// The entries do not say which jobs belong to one service, so the strictest limit applies to all of them.
+    @Override
+    public Duration longestTime(List<String> keys, int stages) {
+        List<Pacing> all = registry.all().stream()
+                .map(KnownJob::entry)
+                .filter(job -> job.pacing().isPresent() && keys.stream().anyMatch(job::uses))
+                .flatMap((JobEntry job) -> job.pacing().stream())
+                .toList();
+        return all.stream()
+                .map(each -> each.drain()
+                        .plus(each.timeout())
+                        .plus(each.confirmTimeout())
+                        .multipliedBy(
+                                Math.min(all.size(), Math.ceilDiv(all.size(), each.limitOf(all.size())) + stages - 1)))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.rumor.restarts;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.security.Rights;
+import dev.rumor.consumers.MemberList;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.services.ServiceEngine;
+import dev.rumor.services.checks.CheckResults;
+import dev.rumor.wire.entries.Turn;
+import dev.rumor.wire.questions.RestartCodec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Gives the restarts the catalogue, the checks and the members of a real node.
+final class NodeRestartHost implements RestartHost {
+    private final String name;
+    private final ServiceEngine services;
+    private final TurnEntries entries;
+    private final MemberQueries queries;
+    private final Executor loop;
+
+    NodeRestartHost(String name, ServiceEngine services, TurnEntries entries, MemberQueries queries, Executor loop) {
+        this.name = name;
+        this.services = services;
+        this.entries = entries;
+        this.queries = queries;
+        this.loop = loop;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public double random() {
+        return ThreadLocalRandom.current().nextDouble();
+    }
+
+    private Optional<Catalog> catalog() {
+        return services.catalog().current(Rights.ALL);
+    }
+
+    /// Any thread can call this method.
+    @Override
+    public Optional<List<Instance>> instances(String restarts) {
+        return catalog().map(catalog -> {
+            List<ServiceInstance> ofService = own(catalog, restarts).toList();
+            Stream<ServiceInstance> selected = ofService.isEmpty()
+                    ? services.local().serviceOf(restarts).stream()
+                            .flatMap(service -> own(catalog, service))
+                            .filter(each -> each.id().equals(restarts))
+                    : ofService.stream();
+            return selected.map(this::describe).toList();
+        });
+    }
+
+    private Stream<ServiceInstance> own(Catalog catalog, String service) {
+        return catalog.instances(service).stream()
+                .filter(each -> each.member().name().equals(name));
+    }
+
+    private Instance describe(ServiceInstance instance) {
+        boolean isHealthy = Stream.concat(instance.checks().stream(), instance.member().checks().stream())
+                .noneMatch(each -> each.status() == CheckStatus.CRITICAL && !each.isDraining());
+        String problem = "";
+        long now = System.nanoTime();
+        OptionalLong oldest = OptionalLong.of(now);
+        for (CheckState check :
+                instance.checks().stream().filter(each -> !each.isMaintenance()).toList()) {
+            // The catalogue can still lack the latest result, and has the output of an older one.
+            Optional<CheckResults.Latest> latest = services.local().results().latest(check.id());
+            Optional<CheckState> failure = Stream.concat(
+                            latest.map(CheckResults.Latest::state).stream(), Stream.of(check))
+                    .filter(each -> each.status() == CheckStatus.CRITICAL)
+                    .findFirst();
+            if (failure.isPresent()) {
+                String output = failure.get().output();
+                problem = "the check '" + check.id() + "' is critical" + (output.isEmpty() ? "" : ": " + output);
+            }
+            OptionalLong began = latest.map(CheckResults.Latest::began).orElse(OptionalLong.empty());
+            if (began.isEmpty() || oldest.isPresent() && began.getAsLong() - oldest.getAsLong() < 0) {
+                oldest = began;
+            }
+        }
+        return new Instance(instance.id(), instance.name().toLowerCase(Locale.ROOT), isHealthy, problem, oldest);
+    }
+
+    /// The ids of the instances of this member that are in discovery.
+    List<String> healthy(String service) {
+        return services.catalog().newest().stream()
+                .flatMap(catalog -> own(catalog, service))
+                .filter(ServiceInstance::isHealthy)
+                .map(ServiceInstance::id)
+                .toList();
+    }
+
+    @Override
+    public List<TurnRule.Host> hosts(String service) {
+        return catalog().map(catalog -> hosts(catalog, service)).orElse(List.of());
+    }
+
+    private List<TurnRule.Host> hosts(Catalog catalog, String service) {
+        Map<String, Set<String>> healthy = new TreeMap<>();
+        for (ServiceInstance each : catalog.instances(service)) {
+            Set<String> ids = healthy.computeIfAbsent(each.member().name(), _ -> new HashSet<>());
+            if (each.isHealthy()) {
+                ids.add(each.id());
+            }
+        }
+        entries.byHost().keySet().stream()
+                .filter(host -> !turns(host, service).isEmpty())
+                .forEach(host -> healthy.putIfAbsent(host, Set.of()));
+        List<TurnRule.Host> hosts = new ArrayList<>();
+        // The entry of a removed member can remain for a while.
+        healthy.forEach((host, ids) -> catalog.node(host)
+                .ifPresent(node -> hosts.add(new TurnRule.Host(host, node.isAbsent(), ids, turns(host, service)))));
+        return hosts;
+    }
+
+    private List<Turn> turns(String host, String service) {
+        return entries.byHost().getOrDefault(host, List.of()).stream()
+                .filter(each -> each.service().equals(service))
+                .toList();
+    }
+
+    /// The members that can have a turn for the service, also absent ones.
+    Set<String> members(String service, MemberList members) {
+        return hosts(service).stream()
+                .map(TurnRule.Host::name)
+                .filter(host -> (host.equals(name) || members.contains(host)) && !members.isBeforeRelease06(host))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void ask(String service, Consumer<Map<String, Optional<TurnRule.Host>>> done) {
+        MemberList members = MemberList.of(queries);
+        Set<String> hosts = members(service, members).stream()
+                .filter(host -> !host.equals(name) && members.canAnswer(host))
+                .collect(Collectors.toSet());
+        ask(new RestartCodec.Inquiry(hosts, service, false), done);
+    }
+
+    /// The callback does not run while the node handles an answer.
+    void ask(RestartCodec.Inquiry inquiry, Consumer<Map<String, Optional<TurnRule.Host>>> done) {
+        TurnQuestion question = new TurnQuestion(inquiry, answers -> loop.execute(() -> done.accept(answers)));
+        if (inquiry.hosts().isEmpty()) {
+            question.ended();
+        } else {
+            queries.ask(question);
+        }
+    }
+
+    @Override
+    public void runChecks(String instance) {
+        services.local().runChecks(instance);
+    }
+}

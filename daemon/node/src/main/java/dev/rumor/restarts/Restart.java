@@ -1,0 +1,298 @@
+package dev.rumor.restarts;
+
+import dev.rumor.client.RestartRequest;
+import dev.rumor.client.RestartRequest.Reply;
+import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.restarts.RestartHost.Instance;
+import dev.rumor.wire.entries.Turn;
+import dev.rumor.wire.entries.Turn.Phase;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The restart of one job, from its first request until its turn has ended.
+final class Restart {
+    /// Proxies must learn that an instance has returned before the next one leaves.
+    private static final long RETURN_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// After a reboot, a job needs this time to start and to claim the turn of its unfinished change.
+    private static final long BOOT_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /// The first run also waits for this time, because a command can return before the old process has ended.
+    private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// The permission to run the commands.
+    ///
+    /// @param nanos the end of the draining
+    private record Permit(boolean drains, long nanos) {}
+
+    private final long job;
+    private final LocalRestarts all;
+    private final RestartHost node;
+
+    /// Null for the turn of an earlier process, until its job returns.
+    private @Nullable RestartRequest request;
+
+    private Predicate<String> mayRegister = _ -> true;
+    private Step step = Step.FAILED;
+    private long leaseEndNanos;
+
+    /// Empty while the node lacks the catalogue.
+    private Optional<List<Instance>> instances = Optional.empty();
+
+    private @Nullable TurnWait wait;
+    private @Nullable Permit permit;
+
+    /// A job with a permit has no turn if its instances were already down.
+    private @Nullable Turn turn;
+
+    private boolean hasFailed;
+
+    /// The end of the last reload, until the instances have passed their checks.
+    private OptionalLong unverifiedNanos = OptionalLong.empty();
+
+    private long nextCheckNanos;
+    private long returnedNanos;
+
+    Restart(long job, LocalRestarts all, RestartHost node) {
+        this.job = job;
+        this.all = all;
+        this.node = node;
+        returnedNanos = node.nanos();
+    }
+
+    /// Continues a turn from the entry of this member.
+    void restore(Turn stored) {
+        turn = stored.with(Phase.KEPT);
+        hasFailed = true;
+        leaseEndNanos = node.nanos() + BOOT_NANOS;
+        unverifiedNanos = OptionalLong.of(node.nanos());
+    }
+
+    /// @param isPermitted whether the client may register a service
+    Reply request(RestartRequest newest, Predicate<String> isPermitted) {
+        long now = node.nanos();
+        if (newest.step() == Step.VERIFY && step != Step.VERIFY) {
+            nextCheckNanos = now + CHECK_NANOS;
+        }
+        request = newest;
+        mayRegister = isPermitted;
+        leaseEndNanos = now + RestartRequest.LEASE.toNanos();
+        enter(newest.step());
+        if (step == Step.RELOAD || step == Step.VERIFY) {
+            unverifiedNanos = OptionalLong.of(now - newest.sinceReload().toNanos());
+        }
+        proceed();
+        return switch (step) {
+            case WAIT -> describeWait(newest);
+            case VERIFY ->
+                turn == null && permit != null || unverifiedNanos.isEmpty()
+                        ? new Reply(true, turn != null, "")
+                        : new Reply(false, true, whyUnverified());
+            case RELOAD, FAILED, DONE -> new Reply(true, turn != null, "");
+        };
+    }
+
+    private void enter(Step next) {
+        step = next;
+        wait = next == Step.WAIT ? wait : null;
+        if (next == Step.FAILED || next == Step.DONE) {
+            hasFailed = next == Step.FAILED;
+            returnedNanos = drains() ? node.nanos() + RETURN_NANOS : returnedNanos;
+            permit = null;
+        }
+    }
+
+    /// Call this several times in each second.
+    void proceed() {
+        long now = node.nanos();
+        if (now - leaseEndNanos >= 0) {
+            enter(Step.DONE);
+        }
+        instances = node.instances(restarts())
+                .map(found -> found.stream()
+                        .filter(each -> mayRegister.test(each.service()))
+                        .toList());
+        if (instances.isEmpty()) {
+            return;
+        }
+        if (step != Step.RELOAD && unverifiedNanos.isPresent() && havePassed(unverifiedNanos.getAsLong())) {
+            unverifiedNanos = OptionalLong.empty();
+        }
+        if (permit == null && turn != null && now - returnedNanos >= 0 && step != Step.RELOAD && step != Step.VERIFY) {
+            turn = hasFailed || unverifiedNanos.isPresent() ? turn.with(Phase.KEPT) : null;
+        }
+        RestartRequest current = request;
+        if (current != null && step == Step.WAIT) {
+            seekPermit(current);
+        } else if (current != null && (step == Step.RELOAD || step == Step.VERIFY)) {
+            followReload(current);
+        }
+    }
+
+    private String restarts() {
+        return request != null ? request.pacing().restarts() : turn == null ? "" : turn.restarts();
+    }
+
+    private List<Instance> known() {
+        return instances.orElse(List.of());
+    }
+
+    private void seekPermit(RestartRequest current) {
+        Optional<Turn> wanted = wanted(current);
+        if (turn != null && all.skips(turn.service())
+                || wanted.filter(each -> all.skips(each.service())).isPresent()) {
+            wanted.ifPresent(this::take);
+            allow(drains(), Duration.ZERO);
+        } else if (permit != null && turn != null) {
+            turn = turn.phase() == Phase.RESTARTING ? turn.withChange(current.change()) : turn;
+        } else if (wanted.isEmpty()) {
+            wait = null;
+            permit = isAlone() ? new Permit(turn != null && hasOtherInstance(turn, current), node.nanos()) : null;
+        } else {
+            permit = null;
+            TurnWait waiting = wait == null
+                    ? new TurnWait(node, () -> all.view(wanted.get().service(), job), wanted.get(), current.pacing())
+                    : wait;
+            wait = waiting;
+            waiting.update(wanted.get(), current.pacing());
+            waiting.proceed(isAlone()).ifPresent(verdict -> {
+                take(waiting.wanted());
+                allow(verdict.drains(), verdict.drains() ? current.pacing().drain() : Duration.ZERO);
+            });
+        }
+    }
+
+    /// The turn that the job needs now; empty if all its instances are down. A job that keeps a turn is first in the
+    /// queue, so that the next attempt of a bad change reaches no further host.
+    private Optional<Turn> wanted(RestartRequest current) {
+        List<Instance> healthy = known().stream().filter(Instance::isHealthy).toList();
+        if (healthy.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> ids =
+                healthy.stream().map(Instance::id).limit(Turn.MAX_INSTANCES).toList();
+        boolean keepsTurn = turn != null && turn.phase() == Phase.KEPT;
+        return Optional.of(new Turn(
+                job,
+                restarts(),
+                healthy.getFirst().service(),
+                current.change(),
+                turn != null && turn.instances().size() > ids.size() ? turn.instances() : ids,
+                Phase.WAITING,
+                wait != null ? wait.wanted().ticket() : keepsTurn ? 0 : node.wallMillis()));
+    }
+
+    private void take(Turn wanted) {
+        turn = wanted.with(Phase.RESTARTING);
+    }
+
+    private void allow(boolean drains, Duration delay) {
+        permit = new Permit(drains, node.nanos() + delay.toNanos());
+        wait = null;
+    }
+
+    private boolean hasOtherInstance(Turn own, RestartRequest current) {
+        return TurnRule.decide(node.name(), own, current.pacing(), all.view(own.service(), job))
+                .drains();
+    }
+
+    /// The commands are running, so a job whose permit was lost with the daemon or the lease gets another one.
+    private void followReload(RestartRequest current) {
+        if (permit == null) {
+            wanted(current).ifPresent(this::take);
+            allow(turn != null && hasOtherInstance(turn, current), Duration.ZERO);
+        }
+        if (turn != null && turn.phase() == Phase.RESTARTING) {
+            turn = turn.withChange(current.change());
+        }
+        if (step == Step.VERIFY && unverifiedNanos.isPresent() && node.nanos() - nextCheckNanos >= 0) {
+            nextCheckNanos = node.nanos() + CHECK_NANOS;
+            known().forEach(each -> node.runChecks(each.id()));
+        }
+    }
+
+    /// Whether no other job of this host restarts the same instances.
+    private boolean isAlone() {
+        return all.others(this).noneMatch(other -> other.permit != null && sharesInstances(other));
+    }
+
+    private boolean sharesInstances(Restart other) {
+        return restarts().equalsIgnoreCase(other.restarts()) || !Collections.disjoint(known(), other.known());
+    }
+
+    /// A program can register again with another id, so only the number of instances counts.
+    private boolean havePassed(long sinceNanos) {
+        int needed = turn == null
+                ? 0
+                : Math.clamp(known().size(), 1, Math.max(1, turn.instances().size()));
+        return known().stream().filter(each -> hasPassed(each, sinceNanos)).count() >= needed;
+    }
+
+    private static boolean hasPassed(Instance instance, long sinceNanos) {
+        return instance.problem().isEmpty()
+                && instance.checkedNanos().isPresent()
+                && instance.checkedNanos().getAsLong() - sinceNanos >= 0;
+    }
+
+    private String whyUnverified() {
+        if (known().isEmpty()) {
+            return instances.isEmpty() ? "the daemon is not ready" : "it is not registered";
+        }
+        return known().stream()
+                .map(Instance::problem)
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .orElse("a check has had no result since the restart");
+    }
+
+    private Reply describeWait(RestartRequest current) {
+        if (permit == null) {
+            return new Reply(false, false, wait == null ? "waiting for its turn" : wait.describe());
+        } else if (node.nanos() - permit.nanos() < 0) {
+            return new Reply(false, true, "draining");
+        }
+        String warning = known().isEmpty() && turn == null
+                ? "this host has no instance of '" + current.pacing().restarts() + "', so the job takes no turn"
+                : "";
+        return new Reply(true, turn != null, warning);
+    }
+
+    private boolean drains() {
+        return permit != null && permit.drains();
+    }
+
+    /// The ids of the instances that must be out of discovery.
+    Stream<String> drained() {
+        return known().stream().filter(_ -> drains()).map(Instance::id);
+    }
+
+    String name() {
+        return request == null ? "" : request.job();
+    }
+
+    /// @param withClaim whether a job that is asking for its turn counts as restarting
+    Stream<Turn> turns(boolean withClaim) {
+        Stream<Turn> wanted = Stream.ofNullable(wait)
+                .map(each -> withClaim && each.isClaiming() ? each.wanted().with(Phase.RESTARTING) : each.wanted());
+        return Stream.concat(Stream.ofNullable(turn), wanted);
+    }
+
+    Optional<TurnWait> waiting() {
+        return Optional.ofNullable(wait);
+    }
+
+    /// Whether no job reports a step.
+    boolean isAbandoned() {
+        return step == Step.DONE;
+    }
+
+    boolean hasEnded() {
+        return isAbandoned() && turn == null;
+    }
+}

@@ -1,0 +1,237 @@
+package dev.rumor.restarts;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Finding;
+import dev.rumor.client.Pacing;
+import dev.rumor.client.RestartRequest;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.shared.ReaderText;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.consumers.MemberList;
+import dev.rumor.doctor.WatcherStates;
+import dev.rumor.host.Callback;
+import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.host.feature.NodeFeature;
+import dev.rumor.host.keys.OwnedEntries;
+import dev.rumor.jobs.JobDescriptions;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.services.ServiceEngine;
+import dev.rumor.wire.entries.Turn;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.RestartCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/// Connects the restarts to the node. A node without restarts runs no timer for them.
+public final class RestartsFeature implements NodeFeature {
+    private static final long TICK_MILLIS = 250;
+
+    private final FeatureHost node;
+    private final String name;
+    private final ServiceEngine services;
+    private final MemberQueries queries;
+    private final Logger log;
+    private final TurnEntries entries;
+    private final NodeRestartHost host;
+    private final LocalRestarts local;
+
+    private Map<String, String> drained = Map.of();
+    private volatile List<Finding> findings = List.of();
+    private boolean isScheduled;
+    private volatile boolean isClosed;
+
+    public RestartsFeature(
+            FeatureHost node,
+            String name,
+            OwnedEntries owned,
+            ServiceEngine services,
+            MemberQueries queries,
+            Logger log) {
+        this.node = node;
+        this.name = name;
+        this.services = services;
+        this.queries = queries;
+        this.log = log;
+        entries = new TurnEntries(name, owned, node::tryPost, this::loaded);
+        host = new NodeRestartHost(name, services, entries, queries, node::tryPost);
+        local = new LocalRestarts(host);
+        owned.observe(TurnEntries.PATH, entries);
+        queries.serve(Question.Topic.RESTARTS, this::answer);
+    }
+
+    private void loaded(List<Turn> stored) {
+        local.restore(stored);
+        if (!stored.isEmpty()) {
+            schedule();
+        }
+    }
+
+    /// Call this when the node has the keys.
+    ///
+    /// @throws NodeException if the job cannot take turns
+    public RestartRequest.Reply request(RestartRequest request, Rights rights) {
+        String restarts = request.pacing().restarts();
+        if (request.step() != RestartRequest.Step.DONE) {
+            findObstacle(restarts, rights).ifPresent(obstacle -> {
+                throw obstacle;
+            });
+        }
+        long job = JobDescriptions.id(rights.name(), request.job(), request.directory(), restarts);
+        RestartRequest.Reply reply = local.request(job, request, each -> rights.allows(Rights.Action.REGISTER, each));
+        publish();
+        return reply;
+    }
+
+    /// The id of an instance that is not registered says nothing about its service, so any right `register` suffices.
+    private Optional<NodeException> findObstacle(String restarts, Rights rights) {
+        List<RestartHost.Instance> found = host.instances(restarts).orElse(List.of());
+        if (found.size() > Turn.MAX_INSTANCES) {
+            return Optional.of(new NodeException(
+                    ErrorCode.INVALID,
+                    "this host has " + found.size() + " instances of " + MalformedException.quote(restarts)
+                            + ", and a job can restart at most " + Turn.MAX_INSTANCES));
+        } else if (found.isEmpty()
+                && rights.rules().stream().anyMatch(each -> each.action() == Rights.Action.REGISTER)) {
+            return Optional.empty();
+        }
+        return rights.denial(
+                        Rights.Action.REGISTER,
+                        found.isEmpty() ? restarts : found.getFirst().service())
+                .map(denial -> new NodeException(ErrorCode.DENIED, denial));
+    }
+
+    /// Why the next restart of a job would fail or take no turn. Any thread can call this method.
+    public Optional<String> findProblem(Pacing pacing, Rights rights) {
+        return findObstacle(pacing.restarts(), rights)
+                .map(obstacle -> "it cannot restart its program: " + obstacle.getMessage())
+                .or(() -> host.instances(pacing.restarts())
+                        .filter(List::isEmpty)
+                        .map(_ -> "it takes no turns, because this host has no instance of "
+                                + MalformedException.quote(pacing.restarts())));
+    }
+
+    private void schedule() {
+        if (!isScheduled && !isClosed) {
+            isScheduled = true;
+            node.loop().schedule(() -> node.submit(this::tick), TICK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void tick() {
+        isScheduled = false;
+        local.proceed();
+        publish();
+    }
+
+    private void publish() {
+        if (isClosed || node.isStopping()) {
+            return;
+        }
+        Map<String, String> current = local.drained();
+        if (!current.equals(drained)) {
+            drained = current;
+            services.local()
+                    .drain(current.entrySet().stream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey,
+                                    each -> "the job " + MalformedException.quote(each.getValue()) + " restarts it")));
+        }
+        findings = local.all().flatMap(each -> findStandstill(each).stream()).toList();
+        if (!entries.store(local.turns()) || !local.isEmpty()) {
+            schedule();
+        }
+    }
+
+    private Optional<Finding> findStandstill(Restart restart) {
+        return restart.waiting()
+                .flatMap(wait -> wait.standstill()
+                        .map(time -> new Finding(
+                                Finding.Severity.WARNING,
+                                WatcherStates.KIND,
+                                name,
+                                "the job " + MalformedException.quote(restart.name()) + ": no turn has ended for "
+                                        + Quantity.format(Duration.ofSeconds(time.toSeconds())) + ", and it is "
+                                        + wait.describe(),
+                                "repair these hosts, or correct or revert the change; in an emergency, run: rumor service skip-turns "
+                                        + wait.wanted().service())));
+    }
+
+    /// Any thread can call this method.
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    /// Until it has its entry, this member does not know its turns, and is silent.
+    private void answer(byte[] question, Consumer<byte[]> reply) {
+        RestartCodec.decodeInquiry(question)
+                .filter(inquiry -> entries.isLoaded()
+                        && (inquiry.hosts().isEmpty() || inquiry.hosts().contains(name)))
+                .ifPresent(inquiry -> {
+                    String service = inquiry.service();
+                    if (inquiry.skips()
+                            && host.members(service, MemberList.of(queries)).contains(name)) {
+                        local.skip(service);
+                        log.warn(
+                                "for {}, jobs restart {} without turns, as requested by an admin",
+                                Quantity.format(RestartRequest.SKIP_TIME),
+                                MalformedException.quote(service));
+                    }
+                    reply.accept(
+                            RestartCodec.encode(new RestartCodec.Value(local.answer(service), host.healthy(service))));
+                });
+    }
+
+    /// See [dev.rumor.client.RumorClient#skipTurns]. Call this when the node has the catalogue.
+    public void skipTurns(String service, Callback<List<String>> done) {
+        String key = service.toLowerCase(Locale.ROOT);
+        MemberList members = MemberList.of(queries);
+        Set<String> hosts = host.members(key, members);
+        if (hosts.isEmpty()) {
+            throw new NodeException(
+                    ErrorCode.NOT_KNOWN,
+                    "no member with release 0.6 runs the service " + MalformedException.quote(service)
+                            + "; 'rumor service list' shows the names");
+        }
+        Set<String> present = hosts.stream()
+                .filter(each -> each.equals(name) || members.canAnswer(each))
+                .collect(Collectors.toSet());
+        host.ask(new RestartCodec.Inquiry(present, key, true), answers -> {
+            Map<Boolean, List<String>> answered = hosts.stream()
+                    .sorted()
+                    .collect(Collectors.partitioningBy(
+                            each -> answers.getOrDefault(each, Optional.empty()).isPresent()));
+            List<String> silent = answered.getOrDefault(false, List.of());
+            List<String> reached = answered.getOrDefault(true, List.of());
+            if (silent.isEmpty()) {
+                done.succeeded(reached);
+            } else {
+                done.failed(new NodeException(
+                        ErrorCode.OUTCOME_UNKNOWN,
+                        (reached.isEmpty()
+                                        ? ""
+                                        : "the jobs on " + ReaderText.abridge(reached) + " skip their turns, but ")
+                                + ReaderText.abridge(silent) + " did not answer"));
+            }
+        });
+    }
+
+    /// Call this when the node has left the cluster, which deletes its entry. Any thread can call this method.
+    public void memberLeft() {
+        isClosed = true;
+    }
+
+    @Override
+    public void close(String reason) {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.rumor.wire.entries;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/// A turn that a job has, or waits for; see `RestartsValue` in consumers.proto.
+///
+/// @param job unique on its host
+/// @param restarts see [dev.rumor.client.Pacing#restarts]
+/// @param service in lower case
+/// @param instances the ids of those that the job restarts
+/// @param ticket orders the waiting jobs
+@NullMarked
+public record Turn(
+        long job, String restarts, String service, String change, List<String> instances, Phase phase, long ticket) {
+
+    public static final int MAX_INSTANCES = 64;
+
+    public enum Phase {
+        WAITING,
+        RESTARTING,
+        /// The change has failed, or has left an instance down.
+        KEPT;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Turn with(Phase next) {
+        return new Turn(job, restarts, service, change, instances, next, ticket);
+    }
+
+    public Turn withChange(String newest) {
+        return new Turn(job, restarts, service, newest, instances, phase, ticket);
+    }
+}

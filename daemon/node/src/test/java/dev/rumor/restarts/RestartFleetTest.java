@@ -1,0 +1,223 @@
+package dev.rumor.restarts;
+
+import static dev.rumor.restarts.RestartFleet.BAD;
+import static dev.rumor.restarts.RestartFleet.FATAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.RestartRequest;
+import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.restarts.RestartFleet.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `-Drumor.restarts.seeds=100` runs more seeds.
+class RestartFleetTest {
+    private RestartFleet fleet;
+    private long mostRestarts;
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("rumor.restarts.seeds", 2));
+    }
+
+    private void start(int size, long seed) {
+        fleet = new RestartFleet(size, seed);
+        fleet.onRestart = this::checkLimit;
+    }
+
+    private static boolean isRestarting(Machine machine) {
+        return machine.isDrained() || machine.hasJob && (machine.step == Step.RELOAD || machine.step == Step.VERIFY);
+    }
+
+    /// Until the hosts know the sides, a job can still use a turn from before.
+    private void checkLimit(Machine machine) {
+        long restarts = fleet.count(each -> machine.reaches(each) && isRestarting(each));
+        long side = fleet.count(each -> each.isAside == machine.isAside);
+        mostRestarts = Math.max(mostRestarts, restarts);
+        assertThat(restarts)
+                .as("restarts beside that of %s after %d ms", machine.name(), fleet.now)
+                .isLessThanOrEqualTo(Math.max(1, (fleet.isSettled() ? side : fleet.machines.size()) / 4));
+    }
+
+    private void awaitAll(Predicate<Machine> condition) {
+        assertThat(fleet.runUntil(() -> fleet.machines.stream().allMatch(condition)))
+                .as(() -> fleet.count(condition) + " hosts have finished")
+                .isTrue();
+    }
+
+    private void awaitChange(String change) {
+        awaitAll(each -> each.running.equals(change) && each.serves() && each.daemon.isEmpty());
+    }
+
+    private Machine await(Predicate<Machine> condition) {
+        assertThat(fleet.runUntil(() -> fleet.count(condition) > 0)).isTrue();
+        return fleet.machines.stream().filter(condition).findFirst().orElseThrow();
+    }
+
+    private void crashSome(int count) {
+        for (int k = 0; k < count; k++) {
+            Machine victim = fleet.machines.get(fleet.random.nextInt(fleet.machines.size()));
+            fleet.after(fleet.random.nextInt(40_000), () -> {
+                if (victim.isUp) {
+                    victim.crash();
+                    fleet.after(1_000 + fleet.random.nextInt(20_000), victim::boot);
+                }
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aGoodChangeReaches200JobsWithinTheLimitDespiteCrashesAndAPartition(long seed) {
+        start(200, seed);
+        int side = 10 + fleet.random.nextInt(90);
+        int begin = fleet.random.nextInt(20_000);
+        fleet.write("good");
+        crashSome(15);
+        fleet.after(begin, () -> fleet.split(each -> each.number < side));
+        fleet.after(begin + 5_000 + fleet.random.nextInt(30_000), () -> fleet.split(_ -> false));
+        fleet.run(60_000);
+
+        awaitChange("good");
+        assertThat(mostRestarts).isGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aBadChangeStopsAfterAQuarterOf200JobsAndANewerOneProceeds(long seed) {
+        start(200, seed);
+        fleet.write(BAD);
+        fleet.run(30_000);
+        assertThat(fleet.count(each -> each.running.equals(BAD))).isBetween(40L, 50L);
+        assertThat(fleet.count(Machine::serves)).isGreaterThanOrEqualTo(150);
+
+        fleet.onRestart = _ -> assertThat(fleet.count(Machine::serves)).isGreaterThanOrEqualTo(149);
+        fleet.write("good");
+        awaitChange("good");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 8, 13})
+    void aSmallServiceKeepsItsLimitAndAnInstance(int size) {
+        for (long seed = 0; seed < 50; seed++) {
+            start(size, seed);
+            fleet.onRestart = machine -> {
+                checkLimit(machine);
+                assertThat(machine.isDrained()).isTrue();
+            };
+            fleet.write("second");
+            fleet.after(2_000 + fleet.random.nextInt(20_000), () -> fleet.write("third"));
+            awaitChange("third");
+        }
+    }
+
+    @Test
+    void eachSideOfAPartitionPacesItself() {
+        start(16, 1);
+        fleet.split(each -> each.number < 4);
+        fleet.run(15_000);
+        fleet.write("good");
+
+        awaitChange("good");
+        assertThat(mostRestarts).isEqualTo(3);
+    }
+
+    @Test
+    void aChangeThatKillsHostsDoesNotGetTheirTurnsBackAfterTheirRemoval() {
+        start(8, 1);
+        fleet.write(FATAL);
+        fleet.run(60_000);
+        fleet.machines.stream().filter(each -> !each.isUp).forEach(Machine::remove);
+        fleet.run(300_000);
+
+        assertThat(fleet.count(Machine::serves)).isEqualTo(6);
+        assertThat(fleet.machines.stream()
+                        .filter(each -> each.isUp)
+                        .flatMap(each -> each.daemon.all())
+                        .flatMap(each -> each.waiting().stream())
+                        .filter(each -> each.standstill().isPresent())
+                        .map(TurnWait::describe))
+                .singleElement()
+                .asString()
+                .matches("waiting for its turn: held by n\\d, n\\d");
+    }
+
+    @Test
+    void aNewerChangeProceedsOneAtATimeWhileLostHostsFillTheLimit() {
+        start(8, 1);
+        fleet.write(FATAL);
+        fleet.run(60_000);
+        mostRestarts = 0;
+        fleet.write("good");
+
+        awaitAll(each -> !each.isUp || each.running.equals("good"));
+        assertThat(mostRestarts).isEqualTo(1);
+    }
+
+    @Test
+    void theDaemonEndsTheDrainingAndTheTurnOfADeadJob() {
+        start(4, 1);
+        fleet.write("good");
+        Machine first = await(Machine::isDrained);
+        first.hasJob = false;
+
+        fleet.run(RestartRequest.LEASE.toMillis() - 1_000);
+        assertThat(first.isDrained()).isTrue();
+        fleet.run(2_000);
+        assertThat(first.serves()).isTrue();
+        awaitAll(each -> each == first || each.running.equals("good"));
+    }
+
+    @Test
+    void aDeadJobThatHasLeftItsInstanceDownKeepsTheTurn() {
+        start(4, 1);
+        fleet.write(BAD);
+        await(each -> each.running.equals(BAD)).hasJob = false;
+        fleet.run(300_000);
+
+        assertThat(fleet.count(Machine::serves)).isEqualTo(3);
+    }
+
+    @Test
+    void anInstanceThatIsDownNeedsNoTurn() {
+        start(4, 1);
+        fleet.write(BAD);
+        fleet.run(30_000);
+        Machine waiting = await(Machine::serves);
+        waiting.isInMaintenance = true;
+        fleet.run(2_000);
+
+        assertThat(waiting.running).isEqualTo(BAD);
+        assertThat(waiting.turns()).isEmpty();
+    }
+
+    @Test
+    void anOutdatedEntryDoesNotStopTheOthers() {
+        start(4, 1);
+        fleet.write("good");
+        await(Machine::isDrained).canWrite = false;
+
+        awaitChange("good");
+    }
+
+    @Test
+    void anEmergencySkipsTheTurnsForOneMinute() {
+        start(8, 1);
+        List<Long> restarts = new ArrayList<>();
+        fleet.onRestart = _ -> restarts.add(fleet.now);
+        fleet.machines.forEach(each -> each.daemon.skip("shop"));
+        fleet.write("urgent");
+        awaitChange("urgent");
+        assertThat(restarts).hasSize(8).allMatch(millis -> millis < 2_000);
+
+        fleet.run(RestartRequest.SKIP_TIME.toMillis());
+        fleet.onRestart = this::checkLimit;
+        fleet.write("usual");
+        awaitChange("usual");
+    }
+}
