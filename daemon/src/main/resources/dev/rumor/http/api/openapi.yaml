@@ -2791,7 +2791,7 @@ components:
             keep: { type: array, items: { type: string }, description: Further keys that remain. }
           additionalProperties: false
         deadline:
-          description: The node aborts the deployment after this time. The default is 30 minutes plus the soak times.
+          description: The node aborts the deployment after this time. The default is 30 minutes plus the soak times and the turns of jobs.
           type: string
         allow_untested: { type: boolean, default: false, description: Let keys with users change without a test. }
         skip_syntax_check:

@@ -66,6 +66,7 @@ final class RolloutCluster {
         String reader = "program";
         boolean isInMaintenance;
         boolean hasStoppedJob;
+        JobRestarts restarts = JobRestarts.NONE;
         private int side;
 
         private Host(String name) {
@@ -207,6 +208,11 @@ final class RolloutCluster {
         @Override
         public boolean hasStoppedJob(List<String> keys) {
             return hasStoppedJob;
+        }
+
+        @Override
+        public JobRestarts restarts() {
+            return restarts;
         }
 
         @Override

@@ -1,0 +1,192 @@
+package dev.rumor.restarts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.api.Jobs;
+import dev.rumor.api.Principal;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.Finding;
+import dev.rumor.client.JobReport;
+import dev.rumor.client.Pacing;
+import dev.rumor.client.RestartRequest;
+import dev.rumor.client.RestartRequest.Reply;
+import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.security.Rights;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestJob;
+import dev.rumor.node.TestNodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Two real nodes with one instance each. The test takes the steps of their jobs.
+class RestartRequestsTest {
+    private static final ServiceDefinition SHOP =
+            ServiceDefinition.of("Shop", 80).withId("one").withCheck(CheckDefinition.ttl(Duration.ofHours(1)));
+
+    private record Client(Rights rights, boolean isOnThisHost, String address) implements Principal {}
+
+    @TempDir
+    private Path home;
+
+    @AutoClose
+    private final TestNodes nodes = new TestNodes();
+
+    private Rumor n1;
+    private Rumor n2;
+    private String restarts = "shop";
+
+    @BeforeEach
+    void start() throws IOException {
+        n1 = nodes.start("n1").ready().join();
+        startSecondNode();
+        register(n1, SHOP);
+        register(n2, SHOP);
+        await().until(() -> healthy(n1) == 2 && healthy(n2) == 2);
+    }
+
+    private void startSecondNode() throws IOException {
+        n2 = nodes.startDurable("n2", home, "seeds", n1.address().toString())
+                .ready()
+                .join();
+        await().until(() -> TestNodes.seesCompleteCluster(n1, 2) && TestNodes.seesCompleteCluster(n2, 2));
+    }
+
+    private static void register(Rumor node, ServiceDefinition service) {
+        try (RumorClient client = TestJob.connect(node)) {
+            client.register(service);
+            client.updateCheck("service:" + service.id(), CheckStatus.PASSING, "");
+        }
+    }
+
+    private static long healthy(Rumor node) {
+        return node.instances("shop").stream()
+                .filter(ServiceInstance::isHealthy)
+                .count();
+    }
+
+    private Pacing pacing() {
+        return new Pacing(restarts, "25%", Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(1));
+    }
+
+    private RestartRequest request(Step step, Duration since) {
+        return new RestartRequest("job", "/etc/shop", pacing(), "change", step, since);
+    }
+
+    private Reply send(Rumor node, Step step) {
+        try (RumorClient client = TestJob.connect(node)) {
+            return client.restart(request(step, Duration.ZERO));
+        }
+    }
+
+    private static Jobs jobsWith(Rumor node, String rules) {
+        Client client = new Client(new Rights("test", Rights.parseRules(List.of(rules.split(" ")))), true, "test");
+        return node.host().api().open(client, Duration.ofMinutes(1)).jobs();
+    }
+
+    private void takeTurn(Rumor node) {
+        await().until(() -> send(node, Step.WAIT).isReady());
+    }
+
+    @Test
+    void aProgramThatRegistersAgainIsDrainedUntilItsJobIsDone() {
+        takeTurn(n1);
+        send(n1, Step.RELOAD);
+        long reloadNanos = System.nanoTime();
+        assertThat(send(n1, Step.VERIFY))
+                .isEqualTo(new Reply(false, true, "a check has had no result since the restart"));
+        try (RumorClient client = TestJob.connect(n1)) {
+            client.deregister("one");
+            assertThat(send(n1, Step.VERIFY).description()).isEqualTo("it is not registered");
+            register(n1, SHOP.withId("two"));
+            await().until(() -> client.restart(request(Step.VERIFY, Duration.ofNanos(System.nanoTime() - reloadNanos)))
+                    .isReady());
+        }
+        await().untilAsserted(() -> {
+            send(n1, Step.RELOAD);
+            assertThat(n2.instances("shop").getFirst().checks())
+                    .map(CheckState::id)
+                    .contains("_service_restart:two");
+            assertThat(send(n2, Step.WAIT)).isEqualTo(new Reply(false, false, "waiting for its turn: held by n1"));
+        });
+
+        send(n1, Step.DONE);
+        register(n1, SHOP.withId("two"));
+        takeTurn(n2);
+        await().until(() -> n2.instances("shop").getFirst().isHealthy());
+    }
+
+    @Test
+    void aNewDaemonKeepsTheTurnButNotTheDraining() throws IOException {
+        restarts = "one";
+        takeTurn(n2);
+        await().until(() -> send(n2, Step.RELOAD).hasTurn()
+                && healthy(n1) == 1
+                && send(n1, Step.WAIT).description().endsWith("held by n2"));
+        n2.close();
+        startSecondNode();
+        register(n2, SHOP);
+
+        await().until(() -> healthy(n1) == 2 && healthy(n2) == 2);
+        assertThat(send(n2, Step.FAILED).hasTurn()).isTrue();
+        assertThat(send(n1, Step.WAIT).isReady()).isFalse();
+    }
+
+    @Test
+    void aJobNeedsTheRightForItsServiceAndOnlyAnAdminSkips() {
+        restarts = "one";
+        RestartRequest step = request(Step.WAIT, Duration.ZERO);
+
+        assertThatThrownBy(() -> jobsWith(n1, "register one").restart(step).join())
+                .hasMessageContaining("lacks the right 'register' for 'shop'");
+        assertThat(jobsWith(n1, "register shop").restart(step).join().isReady()).isFalse();
+        assertThatThrownBy(() -> jobsWith(n1, "register shop").skipTurns("shop").join())
+                .hasMessageContaining("'admin'");
+        assertThatThrownBy(() -> jobsWith(n1, "admin").skipTurns("shpo").join())
+                .hasMessageContaining("runs the service 'shpo'");
+        assertThat(jobsWith(n1, "admin").skipTurns("SHOP").join()).containsExactly("n1", "n2");
+        assertThat(send(n2, Step.WAIT).isReady()).isTrue();
+    }
+
+    @Test
+    void aSkipNamesTheHostsThatItHasNotReached() {
+        n2.close();
+
+        assertThatThrownBy(() -> jobsWith(n1, "admin").skipTurns("shop").join())
+                .hasMessageContaining("the jobs on n1 skip their turns, but n2 did not answer");
+    }
+
+    @Test
+    void doctorReportsAJobThatNamesNoInstance() {
+        restarts = "shpo";
+        JobReport report = new JobReport(
+                "/job.toml",
+                "",
+                List.of("a/"),
+                List.of(),
+                JobReport.Result.NONE,
+                Optional.of(pacing()),
+                JobReport.Activity.IDLE);
+        jobsWith(n1, "admin").connect("job").orElseThrow().report(report, "");
+
+        assertThat(send(n1, Step.WAIT).description()).contains("no instance of 'shpo'");
+        try (RumorClient client = TestJob.connect(n1)) {
+            assertThat(client.doctor().findings())
+                    .map(Finding::message)
+                    .contains("the job 'job': it takes no turns, because this host has no instance of 'shpo'");
+        }
+    }
+}
