@@ -25,7 +25,9 @@ public record ConsumerResult(String host, String name, State state, String descr
         LOST(true),
         REMOVED(true),
         /// The host has not answered, or does not have the result any more.
-        UNKNOWN(false);
+        UNKNOWN(false),
+        /// Only for a job: it waits for its turn, or uses it.
+        RESTARTING(false);
 
         private final boolean isFinal;
 

@@ -53,6 +53,7 @@ public final class JobMessages {
                 .setDrainMs(pacing.drain().toMillis())
                 .setTimeoutMs(pacing.timeout().toMillis())
                 .setConfirmTimeoutMs(pacing.confirmTimeout().toMillis())
+                .setConfirms(pacing.confirms())
                 .build();
     }
 

@@ -11,8 +11,10 @@ import org.jspecify.annotations.NullMarked;
 /// @param limit see [#parseLimit]
 /// @param timeout for the command `reload`
 /// @param confirmTimeout for the command `confirm`, and again for the health checks
+/// @param confirms whether the job has that command
 @NullMarked
-public record Pacing(String restarts, String limit, Duration drain, Duration timeout, Duration confirmTimeout) {
+public record Pacing(
+        String restarts, String limit, Duration drain, Duration timeout, Duration confirmTimeout, boolean confirms) {
 
     /// @throws IllegalArgumentException with a sentence for the user
     public Pacing {
@@ -40,6 +42,11 @@ public record Pacing(String restarts, String limit, Duration drain, Duration tim
             throw new IllegalArgumentException("must be a number of instances such as 2, or a share from 1% to 100%");
         }
         return text;
+    }
+
+    /// The longest turn that can succeed.
+    public Duration longestTurn() {
+        return drain.plus(timeout).plus(confirmTimeout.multipliedBy(confirms ? 2 : 1));
     }
 
     /// How many of these instances can have a turn: a share is rounded down, but to at least one.

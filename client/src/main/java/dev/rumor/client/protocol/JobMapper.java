@@ -69,7 +69,8 @@ public final class JobMapper {
                     pacing.getLimit(),
                     Duration.ofMillis(pacing.getDrainMs()),
                     Duration.ofMillis(pacing.getTimeoutMs()),
-                    Duration.ofMillis(pacing.getConfirmTimeoutMs()));
+                    Duration.ofMillis(pacing.getConfirmTimeoutMs()),
+                    pacing.getConfirms());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("a field of the pacing " + e.getMessage(), e);
         }

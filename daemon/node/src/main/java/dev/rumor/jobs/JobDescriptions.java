@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /// Makes the entry of a job from its report, with a limited size and only the keys that its client may get.
 public final class JobDescriptions {
 
-    private static final int MAX_NAME_CHARACTERS = 120;
+    public static final int MAX_NAME_CHARACTERS = 120;
     private static final int MAX_PATH_CHARACTERS = 4_096;
 
     /// For the prefixes, and for the signers.

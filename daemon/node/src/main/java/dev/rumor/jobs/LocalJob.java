@@ -181,10 +181,12 @@ final class LocalJob {
         for (Report each : reports.values()) {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
-                Optional<String> restart = describeRestart(each);
-                worst = failure.isEmpty() || restart.isPresent()
-                        ? result(ConsumerResult.State.WAITING, restart.orElse("has not applied the change yet"))
+                Answer plain = failure.isEmpty()
+                        ? result(ConsumerResult.State.WAITING, "has not applied the change yet")
                         : result(ConsumerResult.State.FAILING, "failing: " + failure);
+                worst = describeRestart(each)
+                        .map(text -> result(ConsumerResult.State.RESTARTING, text))
+                        .orElse(plain);
             } else if (!failure.isEmpty()) {
                 return result(ConsumerResult.State.FAILED, "failed: " + failure);
             } else if (!each.problem().isEmpty() && !each.result().omitsInstances()) {

@@ -137,7 +137,7 @@ public final class LocalJobs {
                         .map(problem -> finding(
                                 MalformedException.quote(each.name),
                                 problem,
-                                "'restarts' must name a service of this host, and the job needs 'register' for it"))
+                                "'restarts' needs an instance with a health check, and the right 'register' for it"))
                         .stream())
                 .distinct()
                 .toList();

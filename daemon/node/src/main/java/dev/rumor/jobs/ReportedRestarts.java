@@ -3,7 +3,6 @@ package dev.rumor.jobs;
 import dev.rumor.client.JobReport.Activity;
 import dev.rumor.client.Pacing;
 import dev.rumor.state.rollout.JobRestarts;
-import dev.rumor.wire.entries.JobEntry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -32,12 +31,10 @@ record ReportedRestarts(LocalJobs local, JobRegistry registry) implements JobRes
         List<Pacing> all = registry.all().stream()
                 .map(KnownJob::entry)
                 .filter(job -> job.pacing().isPresent() && keys.stream().anyMatch(job::uses))
-                .flatMap((JobEntry job) -> job.pacing().stream())
+                .flatMap(job -> job.pacing().stream())
                 .toList();
         return all.stream()
-                .map(each -> each.drain()
-                        .plus(each.timeout())
-                        .plus(each.confirmTimeout())
+                .map(each -> each.longestTurn()
                         .multipliedBy(
                                 Math.min(all.size(), Math.ceilDiv(all.size(), each.limitOf(all.size())) + stages - 1)))
                 .max(Comparator.naturalOrder())

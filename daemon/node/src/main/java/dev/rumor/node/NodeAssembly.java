@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,8 @@ final class NodeAssembly {
                         .toList(),
                 each.clients())));
         rollouts.localUsers().setStoppedJobs(jobs.local()::stopped);
-        jobs.local().onRemoval(rollouts.localUsers()::forgetJob);
+        Consumer<String> forgetUse = rollouts.localUsers()::forgetJob;
+        jobs.local().onRemoval(forgetUse.andThen(restarts::jobRemoved));
         rollouts.connect(keys, services, queries);
         loadUsers(rollouts, keys, started);
 

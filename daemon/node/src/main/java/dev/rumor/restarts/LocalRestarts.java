@@ -44,6 +44,7 @@ final class LocalRestarts {
             throw new NodeException(
                     ErrorCode.QUOTA, "the limit is " + JobCodec.MAX_JOBS + " jobs that have a turn or wait for one");
         }
+        forget(request.job());
         RestartRequest.Reply reply = restart(job).request(request, mayRegister);
         restarts.values().removeIf(Restart::hasEnded);
         return reply;
@@ -53,6 +54,11 @@ final class LocalRestarts {
     void proceed() {
         restarts.values().forEach(Restart::proceed);
         restarts.values().removeIf(Restart::hasEnded);
+    }
+
+    /// See [Restart#forget].
+    void forget(String name) {
+        all().filter(each -> each.name().equals(Restart.printable(name))).forEach(Restart::forget);
     }
 
     boolean isEmpty() {

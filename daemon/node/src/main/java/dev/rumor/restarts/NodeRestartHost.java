@@ -6,6 +6,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.MemberList;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.services.checks.CheckResults;
@@ -69,15 +70,24 @@ final class NodeRestartHost implements RestartHost {
     /// Any thread can call this method.
     @Override
     public Optional<List<Instance>> instances(String restarts) {
-        return catalog().map(catalog -> {
-            List<ServiceInstance> ofService = own(catalog, restarts).toList();
-            Stream<ServiceInstance> selected = ofService.isEmpty()
-                    ? services.local().serviceOf(restarts).stream()
-                            .flatMap(service -> own(catalog, service))
-                            .filter(each -> each.id().equals(restarts))
-                    : ofService.stream();
-            return selected.map(this::describe).toList();
-        });
+        return catalog()
+                .map(catalog -> select(catalog, restarts).map(this::describe).toList());
+    }
+
+    /// Any thread can call this method.
+    boolean lacksCheck(String restarts) {
+        return catalog().stream()
+                .flatMap(catalog -> select(catalog, restarts))
+                .anyMatch(each -> each.checks().stream().allMatch(CheckState::isMaintenance));
+    }
+
+    private Stream<ServiceInstance> select(Catalog catalog, String restarts) {
+        List<ServiceInstance> ofService = own(catalog, restarts).toList();
+        return ofService.isEmpty()
+                ? services.local().serviceOf(restarts).stream()
+                        .flatMap(service -> own(catalog, service))
+                        .filter(each -> each.id().equals(restarts))
+                : ofService.stream();
     }
 
     private Stream<ServiceInstance> own(Catalog catalog, String service) {
@@ -88,6 +98,7 @@ final class NodeRestartHost implements RestartHost {
     private Instance describe(ServiceInstance instance) {
         boolean isHealthy = Stream.concat(instance.checks().stream(), instance.member().checks().stream())
                 .noneMatch(each -> each.status() == CheckStatus.CRITICAL && !each.isDraining());
+        boolean isFailing = false;
         String problem = "";
         long now = System.nanoTime();
         OptionalLong oldest = OptionalLong.of(now);
@@ -101,6 +112,7 @@ final class NodeRestartHost implements RestartHost {
                     .findFirst();
             if (failure.isPresent()) {
                 String output = failure.get().output();
+                isFailing |= !output.equals(HealthNotice.NO_RESULT);
                 problem = "the check '" + check.id() + "' is critical" + (output.isEmpty() ? "" : ": " + output);
             }
             OptionalLong began = latest.map(CheckResults.Latest::began).orElse(OptionalLong.empty());
@@ -108,7 +120,8 @@ final class NodeRestartHost implements RestartHost {
                 oldest = began;
             }
         }
-        return new Instance(instance.id(), instance.name().toLowerCase(Locale.ROOT), isHealthy, problem, oldest);
+        return new Instance(
+                instance.id(), instance.name().toLowerCase(Locale.ROOT), isHealthy, isFailing, problem, oldest);
     }
 
     /// The ids of the instances of this member that are in discovery.

@@ -3,9 +3,11 @@ package dev.rumor.restarts;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Reply;
 import dev.rumor.client.RestartRequest.Step;
+import dev.rumor.jobs.JobDescriptions;
 import dev.rumor.restarts.RestartHost.Instance;
 import dev.rumor.wire.entries.Turn;
 import dev.rumor.wire.entries.Turn.Phase;
+import dev.rumor.wire.frame.MalformedException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +31,8 @@ final class Restart {
     /// The permission to run the commands.
     ///
     /// @param nanos the end of the draining
-    private record Permit(boolean drains, long nanos) {}
+    /// @param verifies false if the checks have failed before the change, and so say nothing about it
+    private record Permit(boolean drains, long nanos, boolean verifies) {}
 
     private final long job;
     private final LocalRestarts all;
@@ -51,7 +54,10 @@ final class Restart {
     /// A job with a permit has no turn if its instances were already down.
     private @Nullable Turn turn;
 
+    /// The job has reported a failure, and no success since. This outlasts the job.
     private boolean hasFailed;
+
+    private boolean isForgotten;
 
     /// The end of the last reload, until the instances have passed their checks.
     private OptionalLong unverifiedNanos = OptionalLong.empty();
@@ -69,7 +75,6 @@ final class Restart {
     /// Continues a turn from the entry of this member.
     void restore(Turn stored) {
         turn = stored.with(Phase.KEPT);
-        hasFailed = true;
         leaseEndNanos = node.nanos() + BOOT_NANOS;
         unverifiedNanos = OptionalLong.of(node.nanos());
     }
@@ -83,6 +88,8 @@ final class Restart {
         request = newest;
         mayRegister = isPermitted;
         leaseEndNanos = now + RestartRequest.LEASE.toNanos();
+        isForgotten = false;
+        hasFailed = newest.step() == Step.FAILED || hasFailed && newest.step() != Step.DONE;
         enter(newest.step());
         if (step == Step.RELOAD || step == Step.VERIFY) {
             unverifiedNanos = OptionalLong.of(now - newest.sinceReload().toNanos());
@@ -91,9 +98,9 @@ final class Restart {
         return switch (step) {
             case WAIT -> describeWait(newest);
             case VERIFY ->
-                turn == null && permit != null || unverifiedNanos.isEmpty()
+                permit != null && !permit.verifies() || unverifiedNanos.isEmpty()
                         ? new Reply(true, turn != null, "")
-                        : new Reply(false, true, whyUnverified());
+                        : new Reply(false, turn != null, whyUnverified());
             case RELOAD, FAILED, DONE -> new Reply(true, turn != null, "");
         };
     }
@@ -102,7 +109,6 @@ final class Restart {
         step = next;
         wait = next == Step.WAIT ? wait : null;
         if (next == Step.FAILED || next == Step.DONE) {
-            hasFailed = next == Step.FAILED;
             returnedNanos = drains() ? node.nanos() + RETURN_NANOS : returnedNanos;
             permit = null;
         }
@@ -125,7 +131,9 @@ final class Restart {
             unverifiedNanos = OptionalLong.empty();
         }
         if (permit == null && turn != null && now - returnedNanos >= 0 && step != Step.RELOAD && step != Step.VERIFY) {
-            turn = hasFailed || unverifiedNanos.isPresent() ? turn.with(Phase.KEPT) : null;
+            boolean isKept =
+                    hasFailed || step != Step.DONE && turn.phase() == Phase.KEPT || unverifiedNanos.isPresent();
+            turn = isKept && !(isForgotten && step == Step.DONE) ? turn.with(Phase.KEPT) : null;
         }
         RestartRequest current = request;
         if (current != null && step == Step.WAIT) {
@@ -153,7 +161,10 @@ final class Restart {
             turn = turn.phase() == Phase.RESTARTING ? turn.withChange(current.change()) : turn;
         } else if (wanted.isEmpty()) {
             wait = null;
-            permit = isAlone() ? new Permit(turn != null && hasOtherInstance(turn, current), node.nanos()) : null;
+            permit = null;
+            if (isAlone()) {
+                allow(true, Duration.ZERO); // the old process must not return the instance to discovery
+            }
         } else {
             permit = null;
             TurnWait waiting = wait == null
@@ -180,6 +191,7 @@ final class Restart {
         boolean keepsTurn = turn != null && turn.phase() == Phase.KEPT;
         return Optional.of(new Turn(
                 job,
+                name(),
                 restarts(),
                 healthy.getFirst().service(),
                 current.change(),
@@ -193,7 +205,8 @@ final class Restart {
     }
 
     private void allow(boolean drains, Duration delay) {
-        permit = new Permit(drains, node.nanos() + delay.toNanos());
+        boolean verifies = turn != null || hasFailed || known().stream().anyMatch(each -> !each.isFailing());
+        permit = new Permit(drains, node.nanos() + delay.toNanos(), verifies);
         wait = null;
     }
 
@@ -228,9 +241,10 @@ final class Restart {
 
     /// A program can register again with another id, so only the number of instances counts.
     private boolean havePassed(long sinceNanos) {
-        int needed = turn == null
-                ? 0
-                : Math.clamp(known().size(), 1, Math.max(1, turn.instances().size()));
+        int needed = Math.clamp(
+                known().size(),
+                1,
+                turn == null ? 1 : Math.max(1, turn.instances().size()));
         return known().stream().filter(each -> hasPassed(each, sinceNanos)).count() >= needed;
     }
 
@@ -273,14 +287,23 @@ final class Restart {
     }
 
     String name() {
-        return request == null ? "" : request.job();
+        return request != null ? printable(request.job()) : turn == null ? "" : turn.name();
+    }
+
+    static String printable(String name) {
+        return MalformedException.printable(name, JobDescriptions.MAX_NAME_CHARACTERS);
+    }
+
+    /// The job was removed, or has another identity now. Its turn ends with its lease, unless the job returns.
+    void forget() {
+        isForgotten = true;
     }
 
     /// @param withClaim whether a job that is asking for its turn counts as restarting
     Stream<Turn> turns(boolean withClaim) {
-        Stream<Turn> wanted = Stream.ofNullable(wait)
+        Stream<Turn> wanted = Optional.ofNullable(wait).stream()
                 .map(each -> withClaim && each.isClaiming() ? each.wanted().with(Phase.RESTARTING) : each.wanted());
-        return Stream.concat(Stream.ofNullable(turn), wanted);
+        return Stream.concat(Optional.ofNullable(turn).stream(), wanted);
     }
 
     Optional<TurnWait> waiting() {

@@ -13,9 +13,16 @@ interface RestartHost {
     ///
     /// @param service in lower case
     /// @param isHealthy false also during maintenance
+    /// @param isFailing whether one of its own checks is critical for another reason than the start of the daemon
     /// @param problem names a critical check of the instance itself; empty if there is none
     /// @param checkedNanos each of its checks has a result from a run since then; empty if one has none
-    record Instance(String id, String service, boolean isHealthy, String problem, OptionalLong checkedNanos) {}
+    record Instance(
+            String id,
+            String service,
+            boolean isHealthy,
+            boolean isFailing,
+            String problem,
+            OptionalLong checkedNanos) {}
 
     String name();
 

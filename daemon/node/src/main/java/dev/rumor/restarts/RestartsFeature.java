@@ -112,12 +112,22 @@ public final class RestartsFeature implements NodeFeature {
 
     /// Why the next restart of a job would fail or take no turn. Any thread can call this method.
     public Optional<String> findProblem(Pacing pacing, Rights rights) {
-        return findObstacle(pacing.restarts(), rights)
-                .map(obstacle -> "it cannot restart its program: " + obstacle.getMessage())
-                .or(() -> host.instances(pacing.restarts())
-                        .filter(List::isEmpty)
-                        .map(_ -> "it takes no turns, because this host has no instance of "
-                                + MalformedException.quote(pacing.restarts())));
+        String quoted = MalformedException.quote(pacing.restarts());
+        Optional<NodeException> obstacle = findObstacle(pacing.restarts(), rights);
+        if (obstacle.isPresent()) {
+            return Optional.of(
+                    "it cannot restart its program: " + obstacle.get().getMessage());
+        } else if (host.instances(pacing.restarts()).filter(List::isEmpty).isPresent()) {
+            return Optional.of("it takes no turns, because this host has no instance of " + quoted);
+        }
+        return Optional.of("it cannot know when " + quoted + " has started,"
+                        + " because there is no health check and no 'confirm'")
+                .filter(_ -> !pacing.confirms() && host.lacksCheck(pacing.restarts()));
+    }
+
+    /// Any thread can call this method.
+    public void jobRemoved(String job) {
+        node.tryPost(() -> local.forget(job));
     }
 
     private void schedule() {
@@ -153,17 +163,18 @@ public final class RestartsFeature implements NodeFeature {
     }
 
     private Optional<Finding> findStandstill(Restart restart) {
-        return restart.waiting()
-                .flatMap(wait -> wait.standstill()
-                        .map(time -> new Finding(
-                                Finding.Severity.WARNING,
-                                WatcherStates.KIND,
-                                name,
-                                "the job " + MalformedException.quote(restart.name()) + ": no turn has ended for "
-                                        + Quantity.format(Duration.ofSeconds(time.toSeconds())) + ", and it is "
-                                        + wait.describe(),
-                                "repair these hosts, or correct or revert the change; in an emergency, run: rumor service skip-turns "
-                                        + wait.wanted().service())));
+        return restart.waiting().flatMap(wait -> wait.standstill().map(time -> finding(restart.name(), wait, time)));
+    }
+
+    private Finding finding(String job, TurnWait wait, Duration time) {
+        return new Finding(
+                Finding.Severity.WARNING,
+                WatcherStates.KIND,
+                name,
+                "the job " + MalformedException.quote(job) + ": no turn has ended for "
+                        + Quantity.format(Duration.ofSeconds(time.toSeconds())) + ", and it is " + wait.describe(),
+                "repair these hosts, or correct or revert the change; in an emergency, run: rumor service skip-turns "
+                        + wait.wanted().service());
     }
 
     /// Any thread can call this method.

@@ -23,8 +23,8 @@ final class TurnWait {
     /// The time in which the entries of jobs that got the same change arrive, and the longest pause after a refusal.
     private static final long PAUSE_NANOS = Duration.ofMillis(750).toNanos();
 
-    /// A member with a faulty disk leaves an outdated entry. So the jobs that are not next also ask now and then: all
-    /// together once in this time.
+    /// A member with a faulty disk leaves an outdated entry. So if nothing has moved for this time, the jobs that are
+    /// not next also ask: all together once in this time.
     private static final long PROBE_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// The rule takes time for each instance, so the jobs of a large service apply it less often.
@@ -81,6 +81,8 @@ final class TurnWait {
         if (!isClaiming) {
             if (!newest.change().equals(wanted.change())) {
                 lost.clear();
+                noteMove();
+                askNanos = movedNanos + PAUSE_NANOS;
             }
             wanted = newest;
             pacing = settings;
@@ -97,7 +99,8 @@ final class TurnWait {
         } else if (last == null || now - lastNanos >= last.instances() * LOOK_NANOS_PER_INSTANCE) {
             Verdict verdict = TurnRule.decide(node.name(), wanted, pacing, hosts().values());
             noteHolders(verdict);
-            boolean probes = node.random() * PROBE_NANOS * verdict.instances() < now - lastNanos;
+            boolean probes = now - movedNanos >= PROBE_NANOS
+                    && node.random() * PROBE_NANOS * verdict.instances() < now - lastNanos;
             if (mayClaim && now - askNanos >= 0 && (verdict.isNext() || probes)) {
                 isClaiming = true;
                 node.ask(wanted.service(), this::answered);
@@ -146,20 +149,24 @@ final class TurnWait {
 
     /// A silent host can have taken a turn that its entry lacks.
     private Host asRestarting(String name, @Nullable Host known) {
-        List<String> ids = Stream.ofNullable(known)
+        List<String> ids = Optional.ofNullable(known).stream()
                 .flatMap(host -> Stream.concat(
                         host.healthy().stream(), host.turns().stream().flatMap(turn -> turn.instances().stream())))
                 .distinct()
                 .toList();
-        Turn any = new Turn(0, "", wanted.service(), "", ids.isEmpty() ? List.of("") : ids, Phase.RESTARTING, 0);
+        Turn any = new Turn(0, "", "", wanted.service(), "", ids.isEmpty() ? List.of("") : ids, Phase.RESTARTING, 0);
         return new Host(name, false, Set.of(), List.of(any));
+    }
+
+    private void noteMove() {
+        movedNanos = node.nanos();
+        hasFailedHolder = false;
+        silent = List.of();
     }
 
     private void noteHolders(Verdict verdict) {
         if (last != null && !last.holders().equals(verdict.holders())) {
-            movedNanos = node.nanos();
-            hasFailedHolder = false;
-            silent = List.of();
+            noteMove();
         }
         hasFailedHolder |= !verdict.failed().isEmpty() && verdict.failed().equals(verdict.holders());
         last = verdict;

@@ -31,7 +31,7 @@ final class RestartFleet {
     /// A program with this change kills its host.
     static final String FATAL = "fatal";
 
-    private static final int TICK_MILLIS = 500;
+    private static final int TICK_MILLIS = 250;
     private static final int MAX_DELAY_MILLIS = 1_200;
     private static final int ANSWER_MILLIS = 5_000;
     private static final String SERVICE = "shop";
@@ -40,11 +40,13 @@ final class RestartFleet {
 
     final List<Machine> machines = new ArrayList<>();
     final SplittableRandom random;
-    Pacing pacing = new Pacing(SERVICE, "25%", Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10));
+    Pacing pacing =
+            new Pacing(SERVICE, "25%", Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10), false);
 
     /// Runs when a healthy instance begins its restart.
     Consumer<Machine> onRestart = _ -> {};
 
+    int maxDelayMillis = MAX_DELAY_MILLIS;
     long now;
     private long events;
     private long splitMillis = -DETECTION_MILLIS;
@@ -67,7 +69,7 @@ final class RestartFleet {
     }
 
     private int delay() {
-        return random.nextInt(MAX_DELAY_MILLIS);
+        return random.nextInt(maxDelayMillis);
     }
 
     void run(long millis) {
@@ -286,7 +288,8 @@ final class RestartFleet {
         public Optional<List<Instance>> instances(String restarts) {
             boolean isHealthy = isRunning() && !isInMaintenance;
             String problem = isRunning() ? "" : "down";
-            return Optional.of(List.of(new Instance(SERVICE, SERVICE, isHealthy, problem, OptionalLong.of(nanos()))));
+            return Optional.of(List.of(
+                    new Instance(SERVICE, SERVICE, isHealthy, !isRunning(), problem, OptionalLong.of(nanos()))));
         }
 
         @Override

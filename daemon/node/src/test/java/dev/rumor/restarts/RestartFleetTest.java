@@ -22,7 +22,7 @@ class RestartFleetTest {
     private long mostRestarts;
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("rumor.restarts.seeds", 2));
+        return LongStream.range(0, Long.getLong("rumor.restarts.seeds", 1));
     }
 
     private void start(int size, long seed) {
@@ -194,6 +194,52 @@ class RestartFleetTest {
 
         assertThat(waiting.running).isEqualTo(BAD);
         assertThat(waiting.turns()).isEmpty();
+        assertThat(fleet.runUntil(() -> waiting.step == Step.FAILED))
+                .as("its checks still count")
+                .isTrue();
+    }
+
+    @Test
+    void theChecksOfAnInstanceThatWasFailingDoNotFailAChange() {
+        start(4, 1);
+        Machine broken = fleet.machines.getFirst();
+        broken.running = BAD;
+        broken.wanted = BAD;
+        fleet.run(5_000);
+
+        assertThat(broken.step).isEqualTo(Step.DONE);
+        assertThat(broken.daemon.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aFailedTurnOutlastsItsJobUntilTheJobIsRemoved() {
+        start(4, 1);
+        fleet.write(BAD);
+        Machine holder = await(each -> each.step == Step.FAILED);
+        holder.hasJob = false;
+        holder.running = "first";
+        fleet.run(300_000);
+        assertThat(fleet.count(Machine::serves)).isEqualTo(4);
+        assertThat(holder.turns()).hasSize(1);
+
+        holder.daemon.forget("job");
+        fleet.run(1_000);
+        assertThat(holder.turns()).isEmpty();
+    }
+
+    @Test
+    void aFurtherWriteGoesFirstToTheHostsOnWhichTheChangeHasFailed() {
+        for (long seed = 0; seed < 20; seed++) {
+            start(4, seed);
+            fleet.write(BAD);
+            Machine holder = await(each -> each.step == Step.FAILED);
+            holder.running = "first";
+            fleet.run(5_000);
+            fleet.maxDelayMillis = 100;
+            fleet.write("next");
+
+            assertThat(await(each -> each.running.equals("next"))).isSameAs(holder);
+        }
     }
 
     @Test

@@ -79,7 +79,7 @@ class RestartRequestsTest {
     }
 
     private Pacing pacing() {
-        return new Pacing(restarts, "25%", Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(1));
+        return new Pacing(restarts, "25%", Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(1), false);
     }
 
     private RestartRequest request(Step step, Duration since) {
@@ -170,8 +170,16 @@ class RestartRequestsTest {
     }
 
     @Test
-    void doctorReportsAJobThatNamesNoInstance() {
-        restarts = "shpo";
+    void doctorReportsAnInstanceWithoutACheck() {
+        restarts = "plain";
+        n1.register(ServiceDefinition.of("plain", 80)).join();
+
+        assertThat(findings())
+                .contains("the job 'job': it cannot know when 'plain' has started,"
+                        + " because there is no health check and no 'confirm'");
+    }
+
+    private List<String> findings() {
         JobReport report = new JobReport(
                 "/job.toml",
                 "",
@@ -181,12 +189,17 @@ class RestartRequestsTest {
                 Optional.of(pacing()),
                 JobReport.Activity.IDLE);
         jobsWith(n1, "admin").connect("job").orElseThrow().report(report, "");
+        try (RumorClient client = TestJob.connect(n1)) {
+            return client.doctor().findings().stream().map(Finding::message).toList();
+        }
+    }
+
+    @Test
+    void doctorReportsAJobThatNamesNoInstance() {
+        restarts = "shpo";
 
         assertThat(send(n1, Step.WAIT).description()).contains("no instance of 'shpo'");
-        try (RumorClient client = TestJob.connect(n1)) {
-            assertThat(client.doctor().findings())
-                    .map(Finding::message)
-                    .contains("the job 'job': it takes no turns, because this host has no instance of 'shpo'");
-        }
+        assertThat(findings())
+                .contains("the job 'job': it takes no turns, because this host has no instance of 'shpo'");
     }
 }

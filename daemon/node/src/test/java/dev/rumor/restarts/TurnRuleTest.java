@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TurnRuleTest {
 
     private static Turn turn(String change, Phase phase, long ticket) {
-        return new Turn(1, "shop", "shop", change, List.of("shop"), phase, ticket);
+        return new Turn(1, "job", "shop", "shop", change, List.of("shop"), phase, ticket);
     }
 
     private static Verdict decide(String letters, String limit) {
@@ -38,7 +38,7 @@ class TurnRuleTest {
             Set<String> healthy = "dko".indexOf(letter) < 0 ? Set.of("shop") : Set.of();
             hosts.add(new Host("n" + hosts.size(), "ax".indexOf(letter) >= 0, healthy, turns));
         }
-        Pacing pacing = new Pacing("shop", limit, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        Pacing pacing = new Pacing("shop", limit, Duration.ZERO, Duration.ZERO, Duration.ZERO, false);
         return TurnRule.decide("n0", turn("new", Phase.WAITING, 2), pacing, hosts);
     }
 

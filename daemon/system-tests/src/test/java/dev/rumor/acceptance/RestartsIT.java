@@ -3,9 +3,9 @@ package dev.rumor.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.deploy.ExternalTool;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.deploy.ExternalTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +185,7 @@ class RestartsIT {
         awaitAllServe("2");
         assertNoFailedRequest();
 
-        admin.rumor("rollout", "undo", completed, "--wait=handled", "--within=10m");
+        admin.rumor("rollout", "undo", completed, "--wait=handled");
         awaitAllServe("1");
         assertNoFailedRequest();
 
@@ -226,6 +226,22 @@ class RestartsIT {
         assertThat(runDocumented("skip-turns").expect(0)).contains("n1, n2, n3");
         eventually().until(() -> shopsWith("2") == 2 && healthy() == 2);
         assertThat(admin.rumor("service", "list")).contains("maintenance: new kernel");
+    }
+
+    @Test
+    void aSingleRunThatWaitsForItsTurnSeesARevert() throws IOException {
+        startShops(2, job -> job + "drain = '1h'\n");
+        RestartingShop single = shops.getLast();
+        single.host.process().stop();
+        admin.rumor("set", "shop/workers", "many");
+        eventually().until(() -> healthy() == 1);
+        single.host.start(List.of(), "--once");
+        single.host.awaitLog("waiting for its turn");
+        admin.rumor("revert", "shop/workers");
+
+        assertThat(single.host.process().exitCode()).as(single.host::log).isZero();
+        eventually().until(() -> healthy() == 2);
+        assertThat(shopsWith("many")).isZero();
     }
 
     @Test

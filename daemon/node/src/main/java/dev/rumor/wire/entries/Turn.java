@@ -7,13 +7,21 @@ import org.jspecify.annotations.NullMarked;
 /// A turn that a job has, or waits for; see `RestartsValue` in consumers.proto.
 ///
 /// @param job unique on its host
+/// @param name of the job
 /// @param restarts see [dev.rumor.client.Pacing#restarts]
 /// @param service in lower case
 /// @param instances the ids of those that the job restarts
 /// @param ticket orders the waiting jobs
 @NullMarked
 public record Turn(
-        long job, String restarts, String service, String change, List<String> instances, Phase phase, long ticket) {
+        long job,
+        String name,
+        String restarts,
+        String service,
+        String change,
+        List<String> instances,
+        Phase phase,
+        long ticket) {
 
     public static final int MAX_INSTANCES = 64;
 
@@ -29,10 +37,10 @@ public record Turn(
     }
 
     public Turn with(Phase next) {
-        return new Turn(job, restarts, service, change, instances, next, ticket);
+        return new Turn(job, name, restarts, service, change, instances, next, ticket);
     }
 
     public Turn withChange(String newest) {
-        return new Turn(job, restarts, service, newest, instances, phase, ticket);
+        return new Turn(job, name, restarts, service, newest, instances, phase, ticket);
     }
 }

@@ -55,6 +55,7 @@ public final class RestartCodec {
         for (Turn each : value.turns()) {
             all.addTurnsBuilder()
                     .setJob(each.job())
+                    .setName(each.name())
                     .setRestarts(each.restarts())
                     .setService(each.service())
                     .setChange(each.change())
@@ -78,6 +79,7 @@ public final class RestartCodec {
     private static Turn turn(RestartsValue.Turn turn) {
         return new Turn(
                 turn.getJob(),
+                turn.getName(),
                 turn.getRestarts(),
                 turn.getService(),
                 turn.getChange(),

@@ -239,7 +239,9 @@ final class RolloutGates {
         if (!broken.isEmpty()) {
             return failureOf(broken, "--service does not name it, but it stays down with the new values");
         }
-        if (note.failing().isEmpty() || !isConcerned() || note.step() == Step.HEALTHY && received.isEmpty()) {
+        if (note.failing().isEmpty()
+                || !isConcerned()
+                || note.step() == Step.HEALTHY && received.isEmpty() && isAwaited()) {
             return Optional.empty();
         }
         long late = nanos - sinceNanos - rollout.definition.soak().toNanos();

@@ -280,6 +280,8 @@ final class RolloutParticipant {
         if (now.isOpen() || Progress.of(note).isOpen()) {
             soak.restart(context.nanos());
             put(rollout.id, note.withReason((now.isOpen() ? now : Progress.RESTARTED).text));
+        } else if (Progress.of(note) == Progress.RESTARTED && soak.isLate(context.nanos())) {
+            put(rollout.id, note.withReason("")); // the others now count this member as silent
         }
     }
 
@@ -331,7 +333,8 @@ final class RolloutParticipant {
             if (note != null
                     && (note.step() != Step.SOAKING
                             || !note.unneeded().isEmpty()
-                            || Progress.of(note) != Progress.NONE)) {
+                            || Progress.of(note) != Progress.NONE
+                            || each.report(own) != null)) {
                 RolloutNote published = each.report(own);
                 reports.put(each.id, note.asReport());
                 isNew |= published == null

@@ -79,6 +79,10 @@ final class RolloutSoak {
         }
     }
 
+    boolean isLate(long nanos) {
+        return nanos - beganNanos >= durationNanos + RolloutTally.GRACE_NANOS;
+    }
+
     long beganNanos() {
         return beganNanos;
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
@@ -375,10 +376,10 @@ final class RolloutTally {
     }
 
     private String describeRestarts() {
-        Stream<String> running =
-                Stream.ofNullable(restarts.get(Progress.RESTARTING)).map(all -> "the restart of " + abridge(all));
+        Stream<String> running = Optional.ofNullable(restarts.get(Progress.RESTARTING)).stream()
+                .map(all -> "the restart of " + abridge(all));
         Stream<String> waiting =
-                Stream.ofNullable(restarts.get(Progress.WAITING)).map(all -> "the turn of " + abridge(all));
+                Optional.ofNullable(restarts.get(Progress.WAITING)).stream().map(all -> "the turn of " + abridge(all));
         return Stream.concat(running, waiting).collect(Collectors.joining(", and "));
     }
 

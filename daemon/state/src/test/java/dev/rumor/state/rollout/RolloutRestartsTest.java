@@ -124,6 +124,36 @@ class RolloutRestartsTest implements JobRestarts {
     }
 
     @Test
+    void aHealthyHostWithoutAReadStillFailsAPlainRollout() {
+        starter.submit(starter.engine().abort("r", Attributes.NONE));
+        host.check(Verdict.PASSING);
+        starter.check(Verdict.PENDING);
+        cluster.run(1);
+        List<Draft> change = List.of(Draft.put("j", "new".getBytes(UTF_8)));
+        starter.submit(starter.engine()
+                .start("p", new RolloutRequest(change, List.of("all"), Duration.ofSeconds(1), 0, Attributes.NONE)));
+        starter.gates.set(0, Gate.command("slow", Verdict.PENDING, "", List.of("j")));
+        cluster.run(5);
+        reloadAge = 0;
+        host.check(Verdict.FAILING);
+        reloadAge = 1;
+        cluster.run(10);
+
+        assertThat(starter.engine().status("p").orElseThrow().reason()).contains("a: ", "has not recovered");
+    }
+
+    @Test
+    void aHostThatHasRestartedCanStillBecomeSilent() {
+        progress = Progress.RESTARTING;
+        cluster.run(60);
+        progress = Progress.NONE;
+        setGates(Verdict.PASSING, Verdict.PENDING);
+
+        assertThat(after(35).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(after(10).reason()).isEqualTo("no report from a");
+    }
+
+    @Test
     void aHostThatWaitsForItsTurnIsNotSilentAndSoaksAfterItsRestart() {
         progress = Progress.WAITING;
         RolloutProgress waiting = after(3_600);

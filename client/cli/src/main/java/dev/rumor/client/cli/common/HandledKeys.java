@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.common;
 
 import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -9,13 +10,17 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Waits for the jobs after a change of keys, if the options ask for it, and prints their results. Each method returns
 /// the exit code.
 @NullMarked
 public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
+    private static final int MAX_UNCHANGED_ROUNDS = 10;
 
     public int await(RumorClient client, Collection<String> keys) {
         return await(within -> client.awaitJobs(keys, within));
@@ -32,7 +37,7 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
         }
         List<ConsumerResult> results;
         try {
-            results = request.apply(within.get());
+            results = awaitTurns(() -> request.apply(within.get()));
         } catch (RumorException e) {
             stdio.printError("the change is stored, but it is unknown whether the jobs have applied it");
             throw e;
@@ -50,6 +55,27 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
                         ? "not handled: no job uses these keys; the change is stored"
                         : "not handled: the change is stored; 'rumor consumers' shows what each host runs");
         return ExitCode.TIMED_OUT.number();
+    }
+
+    /// The default limit is too short for jobs that take turns. So the wait begins again while it can still succeed.
+    private List<ConsumerResult> awaitTurns(Supplier<List<ConsumerResult>> round) {
+        List<ConsumerResult> results = round.get();
+        for (int unchanged = 0; !options.hasWithin() && unchanged < MAX_UNCHANGED_ROUNDS && takeTurns(results); ) {
+            long handled = results.stream()
+                    .filter(each -> each.state() == State.HANDLED)
+                    .count();
+            stdio.printError("waiting for the turns: " + handled + " of " + results.size() + " jobs have the change");
+            List<ConsumerResult> next = round.get();
+            unchanged = next.equals(results) ? unchanged + 1 : 0;
+            results = next;
+        }
+        return results;
+    }
+
+    private static boolean takeTurns(List<ConsumerResult> results) {
+        Set<State> states = results.stream().map(ConsumerResult::state).collect(Collectors.toSet());
+        return states.contains(State.RESTARTING)
+                && Set.of(State.HANDLED, State.WAITING, State.RESTARTING).containsAll(states);
     }
 
     private void print(List<ConsumerResult> results) {

@@ -72,7 +72,7 @@ public final class WaitOptions {
                         WaitOptions::requireHandled,
                         value -> quorum = value)
                 .option(
-                        within("Time limit of --wait: 1ms to 24h. Default: 1m."),
+                        within("Time limit of --wait: 1ms to 24h. Default: 1m, and longer while jobs take turns."),
                         Quantity::parseTimeout,
                         value -> within = value);
     }
@@ -99,6 +99,10 @@ public final class WaitOptions {
     public Optional<Duration> handledWithin() {
         Duration usual = handlers == Handlers.JOBS ? DEFAULT_TIMEOUT_OF_JOBS : DEFAULT_TIMEOUT;
         return HANDLED.equals(quorum) ? Optional.of(within == null ? usual : within) : Optional.empty();
+    }
+
+    boolean hasWithin() {
+        return within != null;
     }
 
     public Wait toWait(CommandSpec spec) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Collects the events of a watch into complete states.
@@ -41,7 +42,7 @@ public final class KeyStateBuilder {
     private final Map<String, RecordId> completed = new LinkedHashMap<>();
 
     private final Set<String> reverted = new HashSet<>();
-    private Optional<KeyValue> lastDeletion = Optional.empty();
+    private Optional<KeyWrites.Change> lastRemoval = Optional.empty();
 
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
@@ -75,6 +76,10 @@ public final class KeyStateBuilder {
                     .filter(each -> readable.stream().anyMatch(each.key()::startsWith))
                     .toList();
             withdrawals += stagedBefore.stream().anyMatch(this::isWithdrawn) ? 1 : 0;
+            stagedBefore.stream()
+                    .filter(this::isWithdrawn)
+                    .map(KeyWrites.Change::ofWithdrawal)
+                    .forEach(this::noteRemoval);
             stagedBefore.forEach(this::noteCompletion);
             stagedBefore = List.copyOf(staged.values());
             // After a change of the node, a value can be staged again.
@@ -85,7 +90,7 @@ public final class KeyStateBuilder {
                     Map.copyOf(completed),
                     Set.copyOf(reverted),
                     readable,
-                    lastDeletion);
+                    lastRemoval);
             states.accept(KeyState.of(keys, hadKeys, cursor)
                     .at(live.cursor(), withdrawals)
                     .with(writes));
@@ -100,11 +105,8 @@ public final class KeyStateBuilder {
         }
         if (value.isDeleted()) {
             keys.remove(value.key());
-            if (!attributes.isStaged()
-                    && lastDeletion
-                            .filter(last -> last.time().isAfter(value.time()))
-                            .isEmpty()) {
-                lastDeletion = Optional.of(value);
+            if (!attributes.isStaged()) {
+                noteRemoval(KeyWrites.Change.of(value));
             }
         } else {
             keys.put(value.key(), value);
@@ -118,6 +120,10 @@ public final class KeyStateBuilder {
         } else {
             reverted.remove(value.key());
         }
+    }
+
+    private void noteRemoval(KeyWrites.Change removal) {
+        lastRemoval = Stream.concat(lastRemoval.stream(), Stream.of(removal)).max(KeyWrites.Change.ORDER);
     }
 
     private void noteCompletion(KeyValue earlier) {

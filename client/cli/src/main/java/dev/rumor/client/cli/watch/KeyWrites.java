@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param completed the last staged value that has become stable, because a busy watcher skips states
 /// @param reverted the keys whose last received write is a revert or an undo, including deleted keys
 /// @param readable the prefixes that the watcher may get. The values of other keys are the last ones that it has seen
-/// @param lastDeletion the newest stable deletion that the watch has received
+/// @param lastRemoval the newest stable deletion, or return to the stable values, that the watch has received
 @NullMarked
 public record KeyWrites(
         Map<String, KeyValue> values,
@@ -25,17 +26,31 @@ public record KeyWrites(
         Map<String, RecordId> completed,
         Set<String> reverted,
         List<String> readable,
-        Optional<KeyValue> lastDeletion) {
+        Optional<Change> lastRemoval) {
+
+    /// @param id the same on all hosts
+    public record Change(String id, Instant time) {
+        static final Comparator<Change> ORDER =
+                Comparator.comparing(Change::time).thenComparing(Change::id);
+
+        static Change of(KeyValue write) {
+            return new Change(write.id().toString(), write.time());
+        }
+
+        /// Follows the staged value, and precedes later writes.
+        static Change ofWithdrawal(KeyValue staged) {
+            return new Change(staged.id() + " withdrawn", staged.time());
+        }
+    }
 
     static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of(), Set.of(), List.of(""), Optional.empty());
 
-    /// The id of the newest write or deletion, or an empty string.
+    /// The id of the newest write or removal, or an empty string.
     public String newestId() {
-        return Stream.of(values.values().stream(), staged.values().stream(), lastDeletion.stream())
-                .flatMap(each -> each)
-                .max(Comparator.comparing(KeyValue::time)
-                        .thenComparing(each -> each.id().toString()))
-                .map(each -> each.id().toString())
+        Stream<KeyValue> writes = Stream.concat(values.values().stream(), staged.values().stream());
+        return Stream.concat(writes.map(Change::of), lastRemoval.stream())
+                .max(Change.ORDER)
+                .map(Change::id)
                 .orElse("");
     }
 

@@ -242,7 +242,8 @@ final class JobFile {
                 limit.orElse("25%"),
                 drain.orElse(Duration.ofSeconds(5)),
                 commands.timeout(),
-                commands.confirmTimeout()));
+                commands.confirmTimeout(),
+                commands.confirm().isPresent()));
     }
 
     private Optional<String> text(String name) {

@@ -68,6 +68,21 @@ final class JobRun implements AutoCloseable {
     static JobSources.State read(
             Layers layers, NodeOptions node, ClientIdentity identity, String cursor, Consumer<String> log)
             throws InterruptedException {
+        return withSources(layers, node, identity, cursor, log, JobSources::first);
+    }
+
+    private interface SourcesTask<T> {
+        T run(JobSources opened) throws InterruptedException;
+    }
+
+    private static <T> T withSources(
+            Layers layers,
+            NodeOptions node,
+            ClientIdentity identity,
+            String cursor,
+            Consumer<String> log,
+            SourcesTask<T> task)
+            throws InterruptedException {
         Job job = layers.job();
         try (WatchReporter reporter = new WatchReporter(job.name(), () -> "");
                 JobSources once = new JobSources(
@@ -75,7 +90,7 @@ final class JobRun implements AutoCloseable {
                                 job.name(), layers.watched(), false, node.addresses(), node.options(), identity, log),
                         job.sources().services())) {
             once.start(node, cursor, state -> {});
-            return once.first();
+            return task.run(once);
         }
     }
 
@@ -108,18 +123,36 @@ final class JobRun implements AutoCloseable {
         if (defersReload) {
             updater.deferReload();
         }
-        JobSources.State state = read(layers, node, node.identity(false), updater.savedCursor(), log);
-        JobUpdater.Outcome outcome;
-        lock.take();
-        try {
-            outcome = updater.update(state.keys(), state.instances(), false);
-        } finally {
-            lock.release();
-        }
+        ClientIdentity identity = node.identity(false);
+        String cursor = updater.savedCursor();
+        JobUpdater.Outcome outcome = job.pacing().isPresent()
+                ? withSources(layers, node, identity, cursor, log, opened -> updateInTurn(updater, opened))
+                : update(updater, read(layers, node, identity, cursor, log));
         if (!outcome.problem().isEmpty()) {
             log.accept(outcome.problem());
         }
         return outcome.failure().isEmpty();
+    }
+
+    /// A single run must not wait for its turn, and then apply a value that was reverted meanwhile.
+    private JobUpdater.Outcome updateInTurn(JobUpdater updater, JobSources opened) throws InterruptedException {
+        sources = Optional.of(opened);
+        while (true) {
+            try {
+                return update(updater, opened.first());
+            } catch (Reloads.Outdated e) {
+                log.accept("the sources have changed");
+            }
+        }
+    }
+
+    private JobUpdater.Outcome update(JobUpdater updater, JobSources.State state) throws InterruptedException {
+        lock.take();
+        try {
+            return updater.update(state.keys(), state.instances(), false);
+        } finally {
+            lock.release();
+        }
     }
 
     /// Applies each change, and returns when the job needs a new run.

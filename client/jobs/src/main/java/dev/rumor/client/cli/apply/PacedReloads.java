@@ -188,7 +188,7 @@ final class PacedReloads implements Reloads {
         try {
             daemon.send(change, step);
         } catch (RumorException e) {
-            // The lease repeats the step, or ends by itself.
+            // The lease repeats the step.
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Step;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 
-/// Sends the step of a job to its daemon, and repeats it on a thread of its own until the step is [Step#DONE]. An idle
-/// job needs no connection for this.
+/// Sends the step of a job to its daemon, and repeats it on a thread of its own until the daemon has the step
+/// [Step#DONE]. An idle job needs no connection for this.
 @NullMarked
 final class RestartLease implements PacedReloads.Daemon {
     private static final long REPEAT_MILLIS = RestartRequest.LEASE.toMillis() / 10;
@@ -33,6 +34,7 @@ final class RestartLease implements PacedReloads.Daemon {
     private String change = "";
     private Step step = Step.DONE;
     private long stepNanos;
+    private boolean mustRepeat;
 
     RestartLease(Job job, Pacing pacing, NodeOptions node) {
         this.job = job;
@@ -46,6 +48,7 @@ final class RestartLease implements PacedReloads.Daemon {
         stepNanos = next == step ? stepNanos : System.nanoTime();
         change = newChange;
         step = next;
+        mustRepeat = true;
         boolean wasConnected = client != null;
         try {
             return sendStep();
@@ -65,7 +68,8 @@ final class RestartLease implements PacedReloads.Daemon {
             client = open;
             RestartRequest.Reply reply =
                     open.restart(new RestartRequest(job.name(), JobList.directoryOf(job), pacing, change, step, since));
-            staysConnected = step != Step.DONE;
+            mustRepeat = step != Step.DONE;
+            staysConnected = mustRepeat;
             return reply;
         } catch (ParameterException e) {
             throw RumorException.failed(String.valueOf(e.getMessage()));
@@ -78,11 +82,12 @@ final class RestartLease implements PacedReloads.Daemon {
 
     private synchronized void repeat() {
         try {
-            if (step != Step.DONE) {
+            if (mustRepeat) {
                 sendStep();
             }
         } catch (RumorException e) {
-            // The thread of the job reports a lasting problem at its next step.
+            // The thread of the job reports a lasting problem at its next step. A daemon of 0.5 has no turn to end.
+            mustRepeat = step != Step.DONE || e.code() != ErrorCode.NEEDS_UPGRADE;
         }
     }
 
@@ -96,7 +101,7 @@ final class RestartLease implements PacedReloads.Daemon {
     /// The daemon keeps the instance out of discovery for the rest of the lease, because the program can be starting.
     @Override
     public synchronized void close() {
-        step = Step.DONE;
+        mustRepeat = false;
         repeater.shutdown();
         disconnect();
     }

@@ -61,12 +61,12 @@ class JobFileTest {
         Duration timeout = Duration.ofMinutes(5);
 
         assertThat(read("a.toml", job).jobs().get("a").pacing())
-                .contains(new Pacing("shop", "25%", Duration.ofSeconds(5), timeout, Duration.ofMinutes(1)));
+                .contains(new Pacing("shop", "25%", Duration.ofSeconds(5), timeout, Duration.ofMinutes(1), false));
         assertThat(read("a.toml", job + "restart_limit = 3\ndrain = '0s'\nconfirm_timeout = '5m'")
                         .jobs()
                         .get("a")
                         .pacing())
-                .contains(new Pacing("shop", "3", Duration.ZERO, timeout, timeout));
+                .contains(new Pacing("shop", "3", Duration.ZERO, timeout, timeout, false));
     }
 
     @Test

@@ -73,6 +73,11 @@ abstract class JobScenario {
                 attributes);
     }
 
+    /// Shows an earlier write again.
+    void show(KeyValue stable) {
+        builder.handle(new KeyEvent.Changed(stable), KeyAttributes.NONE);
+    }
+
     void set(String key, String value) {
         write(key, value, KeyAttributes.NONE);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.JobReport.Activity;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest.Reply;
 import dev.rumor.client.RestartRequest.Step;
@@ -30,7 +31,7 @@ class PacedReloadsTest extends JobScenario implements PacedReloads.Daemon, Paced
 
     @BeforeEach
     void start() throws IOException {
-        Pacing pacing = new Pacing("web", "1", Duration.ZERO, Duration.ofMinutes(5), Duration.ofMillis(1));
+        Pacing pacing = new Pacing("web", "1", Duration.ZERO, Duration.ofMinutes(5), Duration.ofMillis(1), false);
         reloads = new PacedReloads(pacing, this, this, log::add);
         set("base/f", "old");
         update();
@@ -118,7 +119,7 @@ class PacedReloadsTest extends JobScenario implements PacedReloads.Daemon, Paced
     @Test
     void newerKeysInterruptOnlyOneStartOfATurn() throws IOException {
         stop();
-        Pacing patient = new Pacing("web", "1", Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
+        Pacing patient = new Pacing("web", "1", Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1), false);
         reloads = new PacedReloads(patient, this, this, log::add);
         changes.clear();
         daemon = step -> step == Step.VERIFY && changes.size() < 6 ? DOWN : READY;
@@ -136,7 +137,7 @@ class PacedReloadsTest extends JobScenario implements PacedReloads.Daemon, Paced
     @Test
     void aJobDoesNotRestartWithoutItsDaemon() throws IOException {
         stop();
-        Pacing brief = new Pacing("web", "1", Duration.ZERO, Duration.ofMillis(1), Duration.ofMillis(1));
+        Pacing brief = new Pacing("web", "1", Duration.ZERO, Duration.ofMillis(1), Duration.ofMillis(1), false);
         reloads = new PacedReloads(brief, this, this, log::add);
         daemon = step -> {
             throw RumorException.failed("cannot reach the daemon");
@@ -146,6 +147,19 @@ class PacedReloadsTest extends JobScenario implements PacedReloads.Daemon, Paced
         assertThat(update()).isEqualTo("restarts: cannot reach the daemon");
         assertThat(reloads()).containsExactly("old");
         assertThat(content()).isEqualTo("old");
+    }
+
+    @Test
+    void anAbortIsANewerChange() throws IOException {
+        KeyValue stable = state().writes().values().get("base/f");
+        stage("base/f", "staged");
+        update();
+        List<String> before = List.copyOf(changes);
+        show(stable);
+        update();
+
+        assertThat(reloads()).containsExactly("old", "staged", "old");
+        assertThat(changes.get(changes.size() - 1)).isNotIn(before);
     }
 
     @Test
