@@ -36,6 +36,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
@@ -188,7 +189,9 @@ class ReplyTest {
                                 "running",
                                 Optional.of(new JobStatus.Change(ID, TIME, "4f2a9c1", true))))),
                 result(106, JobOperations.AWAIT, handling.consumers()),
-                result(107, JobOperations.RETAIN, true));
+                result(107, JobOperations.RETAIN, true),
+                result(108, JobOperations.RESTART, new RestartRequest.Reply(false, true, "draining")),
+                result(109, JobOperations.SKIP_TURNS, List.of("n1", "n2")));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {
