@@ -111,8 +111,7 @@ public final class WatchReporter implements AutoCloseable {
         changes.release();
     }
 
-    /// Like [#reportNow], but waits up to a second until the report is sent. This method is internal, and can change
-    /// in any release.
+    /// Like [#reportNow], but waits up to a second until the report is sent.
     public void flush() throws InterruptedException {
         CountDownLatch sent = new CountDownLatch(1);
         flushes.add(sent);

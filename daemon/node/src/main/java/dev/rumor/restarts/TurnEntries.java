@@ -2,8 +2,8 @@ package dev.rumor.restarts;
 
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.protocol.Status;
-import dev.rumor.wire.entries.Turn;
 import dev.rumor.wire.questions.RestartCodec;
+import dev.rumor.wire.questions.Turn;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.rumor.restarts;
 
 import dev.rumor.client.Pacing;
-import dev.rumor.wire.entries.Turn;
-import dev.rumor.wire.entries.Turn.Phase;
+import dev.rumor.wire.questions.Turn;
+import dev.rumor.wire.questions.Turn.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.restarts.TurnRule.Host;
-import dev.rumor.wire.entries.Turn;
+import dev.rumor.wire.questions.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

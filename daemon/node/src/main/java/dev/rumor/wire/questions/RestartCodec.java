@@ -3,7 +3,6 @@ package dev.rumor.wire.questions;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.proto.entries.v1.RestartsValue;
 import dev.rumor.proto.peer.v2.RestartsQuery;
-import dev.rumor.wire.entries.Turn;
 import dev.rumor.wire.frame.FieldLimits;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.rumor.wire.entries;
+package dev.rumor.wire.questions;
 
 import java.util.List;
 import java.util.Locale;
