@@ -28,6 +28,9 @@ final class Restart {
     /// The first run also waits for this time, because a command can return before the old process has ended.
     private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// For how long the last healthy instance waits for one that was down.
+    private static final long RECOVERY_NANOS = Duration.ofSeconds(30).toNanos();
+
     /// The permission to run the commands.
     ///
     /// @param nanos the end of the draining
@@ -62,6 +65,8 @@ final class Restart {
     /// The end of the last reload, until the instances have passed their checks.
     private OptionalLong unverifiedNanos = OptionalLong.empty();
 
+    private @Nullable Turn recovery;
+    private long recoveryEndNanos;
     private long nextCheckNanos;
     private long returnedNanos;
 
@@ -135,12 +140,24 @@ final class Restart {
                     hasFailed || step != Step.DONE && turn.phase() == Phase.KEPT || unverifiedNanos.isPresent();
             turn = isKept && !(isForgotten && step == Step.DONE) ? turn.with(Phase.KEPT) : null;
         }
+        followRecovery(now);
         RestartRequest current = request;
         if (current != null && step == Step.WAIT) {
             seekPermit(current);
         } else if (current != null && (step == Step.RELOAD || step == Step.VERIFY)) {
             followReload(current);
         }
+    }
+
+    private void followRecovery(long now) {
+        if (step == Step.RELOAD) {
+            recoveryEndNanos = now + RECOVERY_NANOS;
+        } else if (!drains()
+                && known().stream().anyMatch(Instance::isHealthy)
+                && recoveryEndNanos - now > RETURN_NANOS) {
+            recoveryEndNanos = now + RETURN_NANOS;
+        }
+        recovery = now - recoveryEndNanos < 0 ? recovery : null;
     }
 
     private String restarts() {
@@ -153,19 +170,17 @@ final class Restart {
 
     private void seekPermit(RestartRequest current) {
         Optional<Turn> wanted = wanted(current);
-        if (turn != null && all.skips(turn.service())
-                || wanted.filter(each -> all.skips(each.service())).isPresent()) {
+        boolean skips = wanted.or(() -> Optional.ofNullable(turn))
+                .filter(each -> all.skips(each.service()))
+                .isPresent();
+        if (skips && isAlone()) {
             wanted.ifPresent(this::take);
             allow(drains(), Duration.ZERO);
         } else if (permit != null && turn != null) {
             turn = turn.phase() == Phase.RESTARTING ? turn.withChange(current.change()) : turn;
         } else if (wanted.isEmpty()) {
-            wait = null;
-            permit = null;
-            if (isAlone()) {
-                allow(true, Duration.ZERO); // the old process must not return the instance to discovery
-            }
-        } else {
+            allowWhileDown(current);
+        } else if (node.nanos() - returnedNanos >= 0) {
             permit = null;
             TurnWait waiting = wait == null
                     ? new TurnWait(node, () -> all.view(wanted.get().service(), job), wanted.get(), current.pacing())
@@ -179,8 +194,22 @@ final class Restart {
         }
     }
 
-    /// The turn that the job needs now; empty if all its instances are down. A job that keeps a turn is first in the
-    /// queue, so that the next attempt of a bad change reaches no further host.
+    private void allowWhileDown(RestartRequest current) {
+        wait = null;
+        permit = null;
+        if (isAlone()) {
+            allow(true, Duration.ZERO); // the old process must not return the instance to discovery
+            recoveryEndNanos = node.nanos() + RECOVERY_NANOS;
+            recovery = known().stream()
+                    .filter(each -> !each.problem().isEmpty())
+                    .findFirst()
+                    .map(down -> new Turn(
+                            job, name(), restarts(), down.service(), current.change(), List.of(), Phase.RECOVERING, 0))
+                    .orElse(null);
+        }
+    }
+
+    /// The turn that the job needs now; empty if all its instances are down.
     private Optional<Turn> wanted(RestartRequest current) {
         List<Instance> healthy = known().stream().filter(Instance::isHealthy).toList();
         if (healthy.isEmpty()) {
@@ -188,7 +217,6 @@ final class Restart {
         }
         List<String> ids =
                 healthy.stream().map(Instance::id).limit(Turn.MAX_INSTANCES).toList();
-        boolean keepsTurn = turn != null && turn.phase() == Phase.KEPT;
         return Optional.of(new Turn(
                 job,
                 name(),
@@ -197,7 +225,16 @@ final class Restart {
                 current.change(),
                 turn != null && turn.instances().size() > ids.size() ? turn.instances() : ids,
                 Phase.WAITING,
-                wait != null ? wait.wanted().ticket() : keepsTurn ? 0 : node.wallMillis()));
+                ticket(current)));
+    }
+
+    /// A job that keeps a turn is the first to try a newer change, so that a value which is still bad reaches no
+    /// further host. Its retries have no precedence, because they would delay the other changes.
+    private long ticket(RestartRequest current) {
+        if (turn != null && !turn.change().equals(current.change())) {
+            return 0;
+        }
+        return wait == null ? node.wallMillis() : wait.wanted().ticket();
     }
 
     private void take(Turn wanted) {
@@ -271,9 +308,13 @@ final class Restart {
         } else if (node.nanos() - permit.nanos() < 0) {
             return new Reply(false, true, "draining");
         }
-        String warning = known().isEmpty() && turn == null
-                ? "this host has no instance of '" + current.pacing().restarts() + "', so the job takes no turn"
-                : "";
+        String warning = "";
+        if (turn == null && known().isEmpty()) {
+            warning = "this host has no instance of '" + current.pacing().restarts() + "', so the job takes no turn";
+        } else if (turn != null && !permit.drains()) {
+            warning = "restarting without draining, because "
+                    + (all.skips(turn.service()) ? "an admin has skipped the turns" : "no other instance is healthy");
+        }
         return new Reply(true, turn != null, warning);
     }
 
@@ -303,7 +344,8 @@ final class Restart {
     Stream<Turn> turns(boolean withClaim) {
         Stream<Turn> wanted = Optional.ofNullable(wait).stream()
                 .map(each -> withClaim && each.isClaiming() ? each.wanted().with(Phase.RESTARTING) : each.wanted());
-        return Stream.concat(Optional.ofNullable(turn).stream(), wanted);
+        return Stream.of(Optional.ofNullable(turn).stream(), Optional.ofNullable(recovery).stream(), wanted)
+                .flatMap(each -> each);
     }
 
     Optional<TurnWait> waiting() {
@@ -316,6 +358,6 @@ final class Restart {
     }
 
     boolean hasEnded() {
-        return isAbandoned() && turn == null;
+        return isAbandoned() && turn == null && recovery == null;
     }
 }

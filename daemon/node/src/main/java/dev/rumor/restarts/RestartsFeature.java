@@ -173,7 +173,8 @@ public final class RestartsFeature implements NodeFeature {
                 name,
                 "the job " + MalformedException.quote(job) + ": no turn has ended for "
                         + Quantity.format(Duration.ofSeconds(time.toSeconds())) + ", and it is " + wait.describe(),
-                "repair these hosts, or correct or revert the change; in an emergency, run: rumor service skip-turns "
+                "correct or revert the change, or write a key again if these hosts are lost; in an emergency, run:"
+                        + " rumor service skip-turns "
                         + wait.wanted().service());
     }
 

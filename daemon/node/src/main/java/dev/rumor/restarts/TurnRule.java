@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// Decides whether a job may have a turn. The result depends only on the arguments.
 ///
 /// A job gets a turn if the limit has room for it. Kept turns can fill the limit, so it also gets one if no other job
-/// is restarting, and its change has cost no other job a turn.
+/// is restarting, and its change has cost no other job a turn. The last healthy instance waits while another one is
+/// recovering, because its restart interrupts the service.
 final class TurnRule {
 
     /// One host, as far as it concerns the service.
@@ -71,6 +72,8 @@ final class TurnRule {
     private final Set<Job> restarting = new HashSet<>();
     private final Map<String, Set<Job>> byChange = new HashMap<>();
 
+    private boolean hasRecovery;
+
     private TurnRule(Entry own, Collection<Host> hosts) {
         this.own = own;
         for (Host host : hosts) {
@@ -79,7 +82,9 @@ final class TurnRule {
             }
             for (Turn turn : host.turns()) {
                 Entry entry = new Entry(host.name(), turn);
-                if (turn.phase() != Phase.WAITING) {
+                if (turn.phase() == Phase.RECOVERING) {
+                    hasRecovery |= !host.isAbsent() && !entry.job().equals(own.job());
+                } else if (turn.phase() != Phase.WAITING) {
                     // Nobody knows whether the restart has killed an absent host.
                     grant(host.isAbsent() ? new Entry(host.name(), turn.with(Phase.KEPT)) : entry);
                 } else if (!host.isAbsent() && !entry.job().equals(own.job()) && Entry.QUEUE.compare(entry, own) < 0) {
@@ -108,8 +113,8 @@ final class TurnRule {
         // Instances that are down or beyond a partition take no requests, so they give no further turns.
         int instances = countWith(healthy.stream());
         int limit = pacing.limitOf(instances);
-        boolean isAllowed = allows(own, limit);
         boolean drains = leavesHealthyInstance();
+        boolean isAllowed = allows(own, limit) && (drains || !hasRecovery);
         List<String> holders = hostsOf(others());
         List<String> failed = hostsOf(others().filter(each -> each.turn.phase() == Phase.KEPT));
         for (Entry each : ahead) {
@@ -117,7 +122,8 @@ final class TurnRule {
                 grant(new Entry(each.host, each.turn.with(Phase.RESTARTING)));
             }
         }
-        return new Verdict(isAllowed, allows(own, limit), ahead.isEmpty(), drains, holders, failed, instances);
+        return new Verdict(
+                isAllowed, isAllowed && allows(own, limit), ahead.isEmpty(), drains, holders, failed, instances);
     }
 
     private int countWith(Stream<Instance> further) {

@@ -125,7 +125,7 @@ final class TurnWait {
     }
 
     private boolean isSpentOnChange(Turn turn) {
-        return turn.phase() != Phase.WAITING && turn.change().equals(wanted.change());
+        return turn.isHeld() && turn.change().equals(wanted.change());
     }
 
     private void answered(Map<String, Optional<Host>> answers) {

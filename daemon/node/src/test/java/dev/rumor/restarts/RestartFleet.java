@@ -47,6 +47,7 @@ final class RestartFleet {
     Consumer<Machine> onRestart = _ -> {};
 
     int maxDelayMillis = MAX_DELAY_MILLIS;
+    int retryMillis = 20_000;
     long now;
     private long events;
     private long splitMillis = -DETECTION_MILLIS;
@@ -121,6 +122,9 @@ final class RestartFleet {
         boolean hasJob = true;
         boolean isInMaintenance;
         boolean canWrite = true;
+
+        /// Whether the job returns to working files after a failure.
+        boolean repairsBad;
 
         private final Host[] seen;
         private final long[] seenVersions;
@@ -224,8 +228,9 @@ final class RestartFleet {
                 enter(Step.VERIFY);
             } else if (step == Step.VERIFY
                     && (isReady || millis > pacing.confirmTimeout().toMillis())) {
+                running = isReady || !repairsBad ? running : "previous";
                 enter(isReady ? Step.DONE : Step.FAILED);
-            } else if (step == Step.FAILED && millis > 20_000) {
+            } else if (step == Step.FAILED && millis > retryMillis) {
                 enter(Step.WAIT);
             }
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.restarts.RestartFleet.Machine;
+import dev.rumor.wire.questions.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -208,7 +209,35 @@ class RestartFleetTest {
         fleet.run(5_000);
 
         assertThat(broken.step).isEqualTo(Step.DONE);
-        assertThat(broken.daemon.isEmpty()).isTrue();
+        assertThat(broken.turns()).noneMatch(Turn::isHeld);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLastHealthyInstanceWaitsALimitedTimeForTheRepairOfTheOthers(boolean isRepaired) {
+        start(4, 1);
+        Machine last = fleet.machines.getFirst();
+        fleet.machines.stream().skip(1).forEach(each -> each.running = BAD);
+        fleet.run(5_000);
+        List<Boolean> drained = new ArrayList<>();
+        fleet.onRestart = machine -> drained.add(machine.isDrained());
+        fleet.machines.forEach(each -> each.wanted = isRepaired || each == last ? "fix" : BAD);
+        fleet.run(40_000);
+
+        assertThat(drained).containsExactly(isRepaired);
+    }
+
+    @Test
+    void theRetriesOfAFailedChangeDoNotDelayAnotherOne() {
+        start(4, 1);
+        fleet.retryMillis = 0;
+        Machine holder = fleet.machines.getFirst();
+        holder.repairsBad = true;
+        holder.wanted = BAD;
+        await(each -> each.step == Step.FAILED);
+        fleet.machines.stream().skip(1).forEach(each -> each.wanted = "other");
+
+        awaitAll(each -> each == holder || each.running.equals("other"));
     }
 
     @Test

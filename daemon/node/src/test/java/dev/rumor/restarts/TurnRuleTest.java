@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Each letter is a host with one instance. The first one asks for a turn with the change `new`.
 ///
 /// `h` is healthy, `d` is down, `a` is absent, `w` waits ahead, and `r` restarts. `k` keeps a turn for this change,
-/// and `o` for an older one; both are down. `x` has become absent in a turn for this change.
+/// and `o` for an older one; both are down. `x` has become absent in a turn for this change. `c` is recovering.
 class TurnRuleTest {
 
     private static Turn turn(String change, Phase phase, long ticket) {
@@ -31,11 +31,12 @@ class TurnRuleTest {
             List<Turn> turns = switch (letter) {
                 case 'w' -> List.of(turn("new", Phase.WAITING, 1));
                 case 'r', 'x' -> List.of(turn("new", Phase.RESTARTING, 1));
+                case 'c' -> List.of(turn("new", Phase.RECOVERING, 0));
                 case 'k' -> List.of(turn("new", Phase.KEPT, 1));
                 case 'o' -> List.of(turn("old", Phase.KEPT, 1));
                 default -> List.of();
             };
-            Set<String> healthy = "dko".indexOf(letter) < 0 ? Set.of("shop") : Set.of();
+            Set<String> healthy = "dkoc".indexOf(letter) < 0 ? Set.of("shop") : Set.of();
             hosts.add(new Host("n" + hosts.size(), "ax".indexOf(letter) >= 0, healthy, turns));
         }
         Pacing pacing = new Pacing("shop", limit, Duration.ZERO, Duration.ZERO, Duration.ZERO, false);
@@ -61,6 +62,8 @@ class TurnRuleTest {
             hhhhhhoo | 25% | true  | a newer change proceeds
             hhhhhroo | 25% | false | one at a time
             hhhhhkoo | 25% | false | unless it fails too
+            hhcc     | 25% | true  | a recovery takes no turn
+            hccc     | 25% | false | but the last healthy instance waits for it
             kkhh     | 25% | true  | a holder can repeat its change
             kkrh     | 25% | false | but not beyond the limit during another restart
             """)

@@ -29,11 +29,17 @@ public record Turn(
         WAITING,
         RESTARTING,
         /// The change has failed, or has left an instance down.
-        KEPT;
+        KEPT,
+        /// No turn: the job has restarted an instance that was down, which can soon be healthy.
+        RECOVERING;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    public boolean isHeld() {
+        return phase == Phase.RESTARTING || phase == Phase.KEPT;
     }
 
     public Turn with(Phase next) {
