@@ -184,7 +184,7 @@ public final class ApplyCommand implements Callable<Integer> {
                     Layers layers = new Layers(job, host);
                     new DryRun(
                                     layers,
-                                    JobRun.read(layers, node, ClientIdentity.INSPECTING, "", log(job)),
+                                    new SingleRead(layers, node, ClientIdentity.INSPECTING, "", log(job)).first(),
                                     undeployed,
                                     log(job),
                                     withholdsSecrets)

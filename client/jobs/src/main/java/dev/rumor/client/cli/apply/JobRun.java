@@ -1,7 +1,6 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.Address;
-import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
@@ -64,36 +63,6 @@ final class JobRun implements AutoCloseable {
         }
     }
 
-    /// Reads the current state, and is no gate.
-    static JobSources.State read(
-            Layers layers, NodeOptions node, ClientIdentity identity, String cursor, Consumer<String> log)
-            throws InterruptedException {
-        return withSources(layers, node, identity, cursor, log, JobSources::first);
-    }
-
-    private interface SourcesTask<T> {
-        T run(JobSources opened) throws InterruptedException;
-    }
-
-    private static <T> T withSources(
-            Layers layers,
-            NodeOptions node,
-            ClientIdentity identity,
-            String cursor,
-            Consumer<String> log,
-            SourcesTask<T> task)
-            throws InterruptedException {
-        Job job = layers.job();
-        try (WatchReporter reporter = new WatchReporter(job.name(), () -> "");
-                JobSources once = new JobSources(
-                        reporter.openJob(
-                                job.name(), layers.watched(), false, node.addresses(), node.options(), identity, log),
-                        job.sources().services())) {
-            once.start(node, cursor, state -> {});
-            return task.run(once);
-        }
-    }
-
     /// Returns whether the program runs with the current keys.
     boolean applyOnce() throws InterruptedException {
         return applyOnce(false);
@@ -123,11 +92,10 @@ final class JobRun implements AutoCloseable {
         if (defersReload) {
             updater.deferReload();
         }
-        ClientIdentity identity = node.identity(false);
-        String cursor = updater.savedCursor();
+        SingleRead read = new SingleRead(layers, node, node.identity(false), updater.savedCursor(), log);
         JobUpdater.Outcome outcome = job.pacing().isPresent()
-                ? withSources(layers, node, identity, cursor, log, opened -> updateInTurn(updater, opened))
-                : update(updater, read(layers, node, identity, cursor, log));
+                ? read.follow(opened -> updateInTurn(updater, opened))
+                : update(updater, read.first());
         if (!outcome.problem().isEmpty()) {
             log.accept(outcome.problem());
         }
