@@ -13,6 +13,9 @@ public interface JobConnection {
     /// The node has accepted the watch of the job, which is now a gate of rollouts.
     void watching();
 
+    /// The node has sent changes of keys, which the job can apply even after the end of this connection.
+    void keysSent();
+
     /// @param reason why the node has ended the watch; empty if it has not
     void close(String reason);
 }

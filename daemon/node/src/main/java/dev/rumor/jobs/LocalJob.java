@@ -48,6 +48,9 @@ final class LocalJob {
     /// crashes at each start therefore remains stopped.
     private long stoppedNanos;
 
+    /// A connection has ended during a change, and no later result has arrived. The job can have finished that change.
+    private boolean mayHaveChanged;
+
     private boolean hasRun;
     private String refusal = "";
 
@@ -69,6 +72,7 @@ final class LocalJob {
         installed = installed.filter(_ -> newest.prefixes().equals(entry.prefixes()));
         entry = newest;
         refusal = report.result().cursor().isEmpty() ? refusal : "";
+        mayHaveChanged &= report.result().cursor().isEmpty() || report.result().isBehind();
     }
 
     /// The map forgets a deletion after a while, and the message of a write that was replaced. So an earlier answer
@@ -81,8 +85,9 @@ final class LocalJob {
         installed = known.or(() -> found);
     }
 
-    void disconnect(JobConnection connection, String reason) {
+    void disconnect(JobConnection connection, String reason, boolean hasUnreportedKeys) {
         Report last = reports.remove(connection);
+        mayHaveChanged |= hasUnreportedKeys || last != null && last.result().isBehind();
         if (last != null && (entry.isOld() || !last.result().cursor().isEmpty())) {
             stoppedNanos = nanos.getAsLong();
             hasRun = true;
@@ -167,7 +172,7 @@ final class LocalJob {
     }
 
     private Answer status(State state, String description) {
-        return new Answer(state.label(), description, installed);
+        return new Answer(state.label(), description, installed.filter(_ -> !mayHaveChanged));
     }
 
     /// @param contains whether a cursor contains the awaited change

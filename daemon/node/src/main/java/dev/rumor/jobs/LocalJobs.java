@@ -206,6 +206,9 @@ public final class LocalJobs {
         private long reportNanos;
         private boolean isWatching;
 
+        /// Whether the job has got keys since its last report.
+        private boolean hasUnreportedKeys;
+
         /// Null until the entries are loaded, and while the node has too many jobs.
         private @Nullable LocalJob job;
 
@@ -223,6 +226,7 @@ public final class LocalJobs {
         public void report(JobReport newest, String newProblem) {
             synchronized (LocalJobs.this) {
                 setReport(newest);
+                hasUnreportedKeys = false;
                 problem = newProblem;
                 reportNanos = nanos.getAsLong();
                 update();
@@ -234,6 +238,13 @@ public final class LocalJobs {
             synchronized (LocalJobs.this) {
                 isWatching = true;
                 update();
+            }
+        }
+
+        @Override
+        public void keysSent() {
+            synchronized (LocalJobs.this) {
+                hasUnreportedKeys = true;
             }
         }
 
@@ -311,7 +322,7 @@ public final class LocalJobs {
                 connections.remove(this);
                 setReport(null);
                 if (job != null) {
-                    job.disconnect(this, reason);
+                    job.disconnect(this, reason, hasUnreportedKeys);
                 }
             }
         }

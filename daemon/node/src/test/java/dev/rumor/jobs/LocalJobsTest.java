@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.helpers.NOPLogger;
 
 /// The jobs of one node, with a clock of their own.
@@ -92,6 +94,25 @@ class LocalJobsTest {
             connect("web", PROXY, report("web", Result.NONE)).close("");
         }
         assertThat(jobs.findings()).extracting(Finding::message).containsExactly("the job web: stopped for 12 s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, true", "true, false, false", "false, true, false"})
+    void aJobThatLosesItsConnectionDuringAChangeHasAnUnknownVersion(
+            boolean gotKeys, boolean isBehind, boolean isKnown) {
+        JobConnection connection = run("web", PROXY);
+        LocalJob job = jobs.map(each -> each).values().iterator().next();
+        job.setInstalled(Optional.of(new JobStatus.Change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
+        connection.report(report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), "");
+        if (gotKeys) {
+            connection.keysSent();
+        }
+        connection.close("its credentials have changed");
+        connect("web", PROXY, report("web", Result.of("", "cannot run"))).close("");
+        assertThat(job.status().installed().isPresent()).isEqualTo(isKnown);
+
+        run("web", PROXY);
+        assertThat(job.status().installed()).isPresent();
     }
 
     @Test

@@ -627,7 +627,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             endRead();
         } else {
             rollouts.batchSent();
-            jobs.batchSent();
+            jobs.batchSent(batch);
         }
         connection.markActive();
         reply(batch, frame);

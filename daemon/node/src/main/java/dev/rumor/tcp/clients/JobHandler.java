@@ -4,6 +4,8 @@ import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.JobReport;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,12 @@ final class JobHandler {
     }
 
     /// Call this for each batch of a read.
-    void batchSent() {
+    void batchSent(Reply batch) {
+        if (connection.isPresent()
+                && batch instanceof Reply.Keys keys
+                && keys.batch().events().stream().anyMatch(event -> !(event instanceof KeyEvent.Live))) {
+            connection.get().keysSent();
+        }
         if (awaitsBatch) {
             awaitsBatch = false;
             connection.ifPresent(JobConnection::watching);
