@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Signed deployments to six secured daemons in two zones. Four hosts run nginx with the job of the guide, a second
@@ -58,7 +58,10 @@ class ApplyFleetIT {
 
     private final Map<String, GuideProxy> proxies = new TreeMap<>();
     private final List<DaemonProcess> daemons = new ArrayList<>();
-    private final List<AutoCloseable> resources = new ArrayList<>();
+
+    @RegisterExtension
+    private final TestResources resources = new TestResources();
+
     private Path root;
     private JobHost ci;
     private JobHost database;
@@ -77,7 +80,7 @@ class ApplyFleetIT {
                         .strip());
         ExternalTool.required("age-keygen").run("", "-o", root + "/web.identity");
 
-        database = closeLater(startDaemon("a-db"));
+        database = resources.add(startDaemon("a-db"));
         startDaemon("b-db");
         for (String name : List.of("a-web1", "a-web2", "b-web1", "b-web2")) {
             addProxy(name);
@@ -86,7 +89,8 @@ class ApplyFleetIT {
         proxies.values().forEach(each -> each.host.start());
         ci = new JobHost(root.resolve("ci"), daemons.getFirst(), "--token-file=" + token);
         ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.token(token));
-        client = closeLater(RumorClient.connect(Address.parse(daemons.getFirst().address()), options));
+        client = resources.add(
+                RumorClient.connect(Address.parse(daemons.getFirst().address()), options));
         await("all members")
                 .until(() -> client.members().stream()
                                 .filter(each -> each.state().equals("active"))
@@ -105,7 +109,7 @@ class ApplyFleetIT {
         Path home = Files.createDirectory(root.resolve(name));
         DaemonProcess daemon = new DaemonProcess(
                 home, name, DaemonProcess.freePorts(1).getFirst(), List.of(), options.toArray(String[]::new));
-        daemons.add(closeLater(daemon.start()));
+        daemons.add(resources.add(daemon.start()));
         return new JobHost(
                 home, daemon, "--token-file=" + daemon.dataDirectory().resolve("local.token"));
     }
@@ -113,21 +117,9 @@ class ApplyFleetIT {
     private void addProxy(String name) throws IOException {
         List<Integer> ports = DaemonProcess.freePorts(2);
         JobHost host = startDaemon(name, "--tag=port=" + ports.get(0), "--tag=revision=" + ports.get(1));
-        proxies.put(name, closeLater(new GuideProxy(host, "nginx", ports)));
+        proxies.put(name, resources.add(new GuideProxy(host, "nginx", ports)));
         String job = host.read("jobs/nginx.toml").replace("\"service:shop\"", "'service:shop', 'service:cart'");
         host.write("jobs/nginx.toml", job + signers + "identity = '../../web.identity'\n");
-    }
-
-    private <T extends AutoCloseable> T closeLater(T resource) {
-        resources.add(resource);
-        return resource;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : resources.reversed()) {
-            each.close();
-        }
     }
 
     @Test
@@ -137,7 +129,7 @@ class ApplyFleetIT {
         stopsAtOneHost(EXTRA, "\n{{ key('missing') }}", "line 2");
         stopsAtOneHost(
                 EXTRA,
-                "server { listen 127.0.0.1:" + closeLater(new Backend("")).port() + "; }",
+                "server { listen 127.0.0.1:" + resources.add(new Backend("")).port() + "; }",
                 "has not taken the files");
         assertThat(stopsAtOneHost("config/zone/b/timeout", "soon", "check:")).startsWith("b-");
 
@@ -340,7 +332,7 @@ class ApplyFleetIT {
 
     private void moveService(String service, String page) throws IOException {
         client.register(
-                ServiceDefinition.of(service, closeLater(new Backend(page)).port()));
+                ServiceDefinition.of(service, resources.add(new Backend(page)).port()));
         awaitPage("/" + service, page);
     }
 

@@ -29,10 +29,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `rumor deploy` with twelve daemons. Four hosts have nginx and a watcher, four have a program that reads through
@@ -55,7 +55,10 @@ class DeployIT {
     private final Map<String, DaemonProcess> daemons = new TreeMap<>();
     private final Map<String, NginxHost> sites = new TreeMap<>();
     private final Map<String, RateServer> programs = new TreeMap<>();
-    private final List<AutoCloseable> resources = new ArrayList<>();
+
+    @RegisterExtension
+    private final TestResources resources = new TestResources();
+
     private RumorClient client;
 
     @BeforeEach
@@ -67,7 +70,7 @@ class DeployIT {
             startDaemon("shop" + k, "--consul-http=" + consulPorts.get(k - 1));
         }
         daemons.values().forEach(DaemonProcess::awaitReady);
-        client = closeLater(inspect(FIRST));
+        client = resources.add(inspect(FIRST));
         client.set(SITE, site("zero").getBytes(UTF_8));
         client.set(RateServer.KEY, "100".getBytes(UTF_8));
         for (int k = 1; k <= GROUP; k++) {
@@ -80,13 +83,13 @@ class DeployIT {
         List<Integer> seeds =
                 name.equals(FIRST) ? List.of() : List.of(address(FIRST).port());
         int port = DaemonProcess.freePorts(1).getFirst();
-        daemons.put(name, closeLater(new DaemonProcess(directory, name, port, seeds, options).start()));
+        daemons.put(name, resources.add(new DaemonProcess(directory, name, port, seeds, options).start()));
     }
 
     private void startPrograms(int number, int consulPort) throws IOException {
         register("db", number, startFlappingServer());
 
-        RateServer program = closeLater(new RateServer(consulPort, value -> {}));
+        RateServer program = resources.add(new RateServer(consulPort, value -> {}));
         program.setEffectOfBadValue(RateServer.Effect.CRASH);
         programs.put("shop" + number, program);
         register("shop", number, program.port());
@@ -94,7 +97,8 @@ class DeployIT {
         String host = "web" + number;
         sites.put(
                 host,
-                closeLater(new NginxHost(directory.resolve("nginx" + number), daemons.get(host), PREFIX + "nginx/")));
+                resources.add(
+                        new NginxHost(directory.resolve("nginx" + number), daemons.get(host), PREFIX + "nginx/")));
         register("web", number, sites.get(host).port);
     }
 
@@ -120,18 +124,6 @@ class DeployIT {
                                     .count()
                             == daemons.size());
             host.register(ServiceDefinition.of(service, port).withCheck(check));
-        }
-    }
-
-    private <T extends AutoCloseable> T closeLater(T resource) {
-        resources.add(resource);
-        return resource;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : resources.reversed()) {
-            each.close();
         }
     }
 
@@ -229,7 +221,7 @@ class DeployIT {
         Files.writeString(checkout.resolve("rate"), rate);
         List<String> arguments = new ArrayList<>(List.of(checkout.toString(), "--prefix", PREFIX));
         arguments.addAll(List.of(options));
-        return closeLater(daemons.get(FIRST).startCommand("deploy", arguments.toArray(String[]::new)));
+        return resources.add(daemons.get(FIRST).startCommand("deploy", arguments.toArray(String[]::new)));
     }
 
     private static void assertExitCode(Program command, int expected) {

@@ -22,10 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows `docs/guides/restarts.md` with one daemon, one job and one server for each host.
@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("jobs")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RestartsIT {
-    private final List<AutoCloseable> resources = new ArrayList<>();
+    @RegisterExtension
+    private final TestResources resources = new TestResources();
+
     private final List<DaemonProcess> daemons = new ArrayList<>();
     private final List<RestartingShop> shops = new ArrayList<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -46,18 +48,6 @@ class RestartsIT {
     private JobHost admin;
     private RumorClient client;
 
-    private <T extends AutoCloseable> T closeLater(T resource) {
-        resources.add(resource);
-        return resource;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : resources.reversed()) {
-            each.close();
-        }
-    }
-
     private static ConditionFactory eventually() {
         return await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofMillis(500));
     }
@@ -68,17 +58,17 @@ class RestartsIT {
         Path home = Files.createDirectory(root.resolve(name));
         DaemonProcess daemon = new DaemonProcess(
                 home, name, DaemonProcess.freePorts(1).getFirst(), List.of(), options.toArray(String[]::new));
-        daemons.add(closeLater(daemon.start()));
+        daemons.add(resources.add(daemon.start()));
         return new JobHost(home, daemon);
     }
 
     private void startShops(int count, UnaryOperator<String> edit) throws IOException {
         admin = startDaemon("proxy");
         for (int k = 1; k <= count; k++) {
-            shops.add(closeLater(new RestartingShop(startDaemon("n" + k), edit)));
+            shops.add(resources.add(new RestartingShop(startDaemon("n" + k), edit)));
         }
         daemons.forEach(DaemonProcess::awaitReady);
-        client = closeLater(daemons.getFirst().client());
+        client = resources.add(daemons.getFirst().client());
         eventually()
                 .until(() -> client.members().stream()
                                 .filter(each -> each.state().equals("active"))
@@ -112,13 +102,13 @@ class RestartsIT {
     }
 
     private void startRequests() throws IOException {
-        GuideProxy proxy = closeLater(new GuideProxy(admin, "nginx", DaemonProcess.freePorts(2)));
+        GuideProxy proxy = resources.add(new GuideProxy(admin, "nginx", DaemonProcess.freePorts(2)));
         String template = GuideProxy.block("site.conf.peb", proxy.port, proxy.revisionPort);
         admin.rumor(
                 "set", "web/base/site.conf.peb", template.replace("proxy_pass", "proxy_next_upstream off; proxy_pass"));
         admin.start();
         proxy.awaitPage("/", "1");
-        ScheduledExecutorService load = closeLater(Executors.newScheduledThreadPool(2));
+        ScheduledExecutorService load = resources.add(Executors.newScheduledThreadPool(2));
         load.scheduleWithFixedDelay(() -> request(proxy), 0, 20, TimeUnit.MILLISECONDS);
         load.scheduleWithFixedDelay(
                 () -> fewestHealthy.accumulateAndGet(healthy(), Math::min), 0, 200, TimeUnit.MILLISECONDS);

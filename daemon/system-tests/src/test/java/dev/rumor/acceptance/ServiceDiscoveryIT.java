@@ -14,12 +14,11 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with the job of
@@ -45,7 +44,9 @@ class ServiceDiscoveryIT {
     private Path home;
 
     private final List<Integer> ports = DaemonProcess.freePorts(3);
-    private final List<AutoCloseable> running = new ArrayList<>();
+
+    @RegisterExtension
+    private final TestResources running = new TestResources();
 
     @BeforeEach
     void installPrograms() throws IOException {
@@ -65,13 +66,6 @@ class ServiceDiscoveryIT {
         Files.createDirectories(file.getParent());
         Files.writeString(file, script);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : running.reversed()) {
-            each.close();
-        }
     }
 
     @Test

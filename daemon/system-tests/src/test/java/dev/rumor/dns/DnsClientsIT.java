@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
+import dev.rumor.acceptance.TestResources;
 import dev.rumor.client.Address;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
@@ -25,7 +26,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,10 +33,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real programs ask one node, while the services change on another. They use the configurations of docs/guides/dns.md.
@@ -47,7 +47,8 @@ class DnsClientsIT {
     private static DaemonNode reader;
     private static int port;
 
-    private final List<AutoCloseable> started = new ArrayList<>();
+    @RegisterExtension
+    private final TestResources started = new TestResources();
 
     @TempDir
     private Path directory;
@@ -74,13 +75,6 @@ class DnsClientsIT {
     static void stopCluster() {
         reader.close();
         writer.close();
-    }
-
-    @AfterEach
-    void stopPrograms() throws Exception {
-        for (AutoCloseable each : started.reversed()) {
-            each.close();
-        }
     }
 
     private static String dig(int serverPort, String arguments) {
