@@ -67,7 +67,9 @@ public final class FleetTrial implements Callable<Integer> {
     @Option(names = "--kills", paramLabel = "N", description = "Power losses for a median (${DEFAULT-VALUE}).")
     private int kills = 5;
 
-    @Option(names = "--all-cores", description = "Run mass-start and mass-join on all cores instead of one.")
+    @Option(
+            names = "--all-cores",
+            description = "Run mass-start, mass-join and mass-growth on all cores instead of one.")
     private boolean usesAllCores;
 
     @Option(names = "--checkout", paramLabel = "DIR", description = "Measure the build in this checkout of Rumor.")
@@ -123,7 +125,7 @@ public final class FleetTrial implements Callable<Integer> {
         long start = System.nanoTime();
         out.println(MachineDescription.of(Sandbox.FILES));
         Table table = new Table(!ignoresSpeed);
-        new Schedule(programs, members, new Row.Effort(seconds, kills, usesAllCores), logs, out)
+        new Schedule(programs, new Row.Effort(members, seconds, kills, usesAllCores), logs, out)
                 .run(rows.stream().sorted().toList(), table);
         out.println();
         table.lines().forEach(out::println);
@@ -152,7 +154,7 @@ public final class FleetTrial implements Callable<Integer> {
         if (rows.contains(Row.STALLED_DISK) || rows.stream().anyMatch(row -> row.layout == Layout.SICK_HOST)) {
             tools.add("gcc");
         }
-        if (rows.contains(Row.MASS_START) || rows.contains(Row.MASS_JOIN)) {
+        if (rows.contains(Row.MASS_START) || rows.contains(Row.MASS_JOIN) || rows.contains(Row.MASS_GROWTH)) {
             tools.add("taskset");
         }
         tools.removeIf(tool -> Commands.find(tool).isPresent());

@@ -16,13 +16,6 @@ final class IdleRow {
     /// After the last join, the members still exchange receipts and close connections.
     private static final Duration SETTLE = Duration.ofSeconds(15);
 
-    private record Cost(double kilobytes, double cpuSeconds) {
-
-        Cost minus(Cost other) {
-            return new Cost(kilobytes - other.kilobytes, cpuSeconds - other.cpuSeconds);
-        }
-    }
-
     private IdleRow() {}
 
     static Outcome measure(Cluster cluster, Effort effort) throws IOException, InterruptedException {
@@ -48,9 +41,7 @@ final class IdleRow {
     private static List<Cost> costs(Cluster cluster) throws IOException {
         List<Cost> costs = new ArrayList<>();
         for (Host host : cluster.hosts()) {
-            costs.add(new Cost(
-                    host.namespace.bytesSent() / 1e3,
-                    Timing.seconds(host.cpuTime().toNanos())));
+            costs.add(Cost.of(List.of(host)));
         }
         return costs;
     }

@@ -50,10 +50,15 @@ enum Layout {
     QUARTER("a quarter of the fleet") {
         @Override
         void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
-            List<Rack> places = addRacks(cluster, fleetSize / 4 - Cluster.DAEMONS);
-            startAll(cluster.daemons());
-            join(cluster, places);
-            registerInTurn(cluster);
+            startWithOneRack(cluster, fleetSize / 4);
+        }
+    },
+
+    /// One rack holds the other members.
+    EIGHTH("an eighth of the fleet") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            startWithOneRack(cluster, Math.ceilDiv(fleetSize, 8));
         }
     },
 
@@ -112,6 +117,13 @@ enum Layout {
         for (Daemon each : daemons) {
             each.awaitAnswer();
         }
+    }
+
+    private static void startWithOneRack(Cluster cluster, int members) throws IOException, InterruptedException {
+        List<Rack> places = addRacks(cluster, members - Cluster.DAEMONS);
+        startAll(cluster.daemons());
+        join(cluster, places);
+        registerInTurn(cluster);
     }
 
     /// Returns the rack of each future member. The racks take turns, so that each has old and young members.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,11 +33,20 @@ final class OverloadRows {
     }
 
     static Outcome massJoin(Cluster cluster, Effort effort) throws IOException, InterruptedException {
+        return join(cluster, Host.membersOf(cluster.hosts()).size(), 2, effort);
+    }
+
+    static Outcome massGrowth(Cluster cluster, Effort effort) throws IOException, InterruptedException {
+        return join(
+                cluster, effort.fleetSize() - Host.membersOf(cluster.hosts()).size(), 4, effort);
+    }
+
+    private static Outcome join(Cluster cluster, int members, int racks, Effort effort)
+            throws IOException, InterruptedException {
         List<Host> old = cluster.hosts();
-        int count = Host.membersOf(old).size();
-        for (int size : new int[] {count / 2, count - count / 2}) {
+        for (int number = 0; number < racks; number++) {
             Rack rack = cluster.addRack();
-            for (int k = 0; k < size; k++) {
+            for (int k = 0; k < (members + number) / racks; k++) {
                 rack.reserveMember();
             }
         }
@@ -46,18 +56,33 @@ final class OverloadRows {
 
     private static Outcome start(Cluster cluster, List<Host> hosts, Effort effort)
             throws IOException, InterruptedException {
+        if (effort.usesAllCores()) {
+            return start(cluster, hosts, "on all cores");
+        }
         String cores = Commands.allowedCores();
         try {
-            cluster.useCores(effort.usesAllCores() ? cores : cores.split("[-,]")[0]);
-            long first = System.nanoTime();
-            long last = startTogether(hosts);
-            return settle(cluster, last)
-                    .labelled(effort.usesAllCores() ? "on all cores" : "on one core")
-                    .and(Outcome.correct("the starts took " + Timing.text(Timing.seconds(last - first))))
-                    .unless(protocolErrors(cluster));
+            cluster.useCores(cores.split("[-,]")[0]);
+            return start(cluster, hosts, "on one core");
         } finally {
             cluster.useCores(cores);
         }
+    }
+
+    private static Outcome start(Cluster cluster, List<Host> hosts, String label)
+            throws IOException, InterruptedException {
+        Cost before = Cost.of(cluster.hosts());
+        long first = System.nanoTime();
+        long last = startTogether(hosts);
+        return settle(cluster, last)
+                .labelled(label)
+                .and(Outcome.correct("the starts took " + Timing.text(Timing.seconds(last - first))))
+                .and(cost(Cost.of(cluster.hosts()).minus(before)))
+                .unless(protocolErrors(cluster));
+    }
+
+    private static Outcome cost(Cost cost) {
+        return Outcome.correct(
+                String.format(Locale.ROOT, "%.0f MB, %.0f s of CPU time", cost.kilobytes() / 1e3, cost.cpuSeconds()));
     }
 
     /// Returns the time of the last start.

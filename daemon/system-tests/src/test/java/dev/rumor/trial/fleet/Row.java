@@ -1,5 +1,6 @@
 package dev.rumor.trial.fleet;
 
+import static dev.rumor.trial.fleet.Layout.EIGHTH;
 import static dev.rumor.trial.fleet.Layout.FIVE_HOSTS;
 import static dev.rumor.trial.fleet.Layout.FLEET;
 import static dev.rumor.trial.fleet.Layout.QUARTER;
@@ -73,6 +74,8 @@ enum Row {
             OverloadRows::massJoin,
             Target.of("stable after 60 s, no loss", 60.0)),
 
+    MASS_GROWTH(EIGHTH, "the rest of the fleet joins at once", OverloadRows::massGrowth, NO_LOSS),
+
     IDLE(FLEET, "cost of an idle member", IdleRow::measure, Target.of("2 kB/s, 0.5 % of a core", 2.0, 0.5)),
     REVOCATION(FLEET, "a revocation holds on all members", AccessRows::revocation, Target.of("2 s", 2.0)),
     FLEET_POWER_LOSS(
@@ -118,7 +121,7 @@ enum Row {
 
     /// @param seconds the duration of a lasting fault
     /// @param kills the number of power losses for a median
-    record Effort(int seconds, int kills, boolean usesAllCores) {}
+    record Effort(int fleetSize, int seconds, int kills, boolean usesAllCores) {}
 
     private static final Set<Row> WITH_CONSUL = EnumSet.of(POWER_LOSS, BROKEN_LINK, GATEWAY, HUB);
     private static final Set<Row> ONLY_SECURED = EnumSet.of(MISSED_REVOCATION, NEW_MEMBER, REVOCATION);

@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 /// machine. A fleet runs alone.
 ///
 /// @param programs of each variant that is measured
-record Schedule(Map<Variant, Path> programs, int fleetSize, Effort effort, Path logs, PrintWriter out) {
+record Schedule(Map<Variant, Path> programs, Effort effort, Path logs, PrintWriter out) {
 
     private interface Step {
         void run(ClusterRun cluster) throws InterruptedException;
@@ -30,6 +30,7 @@ record Schedule(Map<Variant, Path> programs, int fleetSize, Effort effort, Path 
         run(Layout.TWO_ZONES, List.copyOf(programs.keySet()), rows, table);
         for (Variant variant : programs.keySet()) {
             run(Layout.QUARTER, List.of(variant), rows, table);
+            run(Layout.EIGHTH, List.of(variant), rows, table);
             run(Layout.FLEET, List.of(variant), rows, table);
         }
     }
@@ -43,7 +44,7 @@ record Schedule(Map<Variant, Path> programs, int fleetSize, Effort effort, Path 
                 clusters.add(new ClusterRun(layout, new Cluster(install(layout, variant)), out));
             }
         }
-        forEach(clusters, false, cluster -> cluster.start(fleetSize));
+        forEach(clusters, false, cluster -> cluster.start(effort.fleetSize()));
         for (int k = 0; k < rows.size(); k++) {
             Row row = rows.get(k);
             List<Row> later = rows.subList(k + 1, rows.size());

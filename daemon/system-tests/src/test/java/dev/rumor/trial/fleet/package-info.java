@@ -14,8 +14,8 @@
 ///   of three, in both directions, with the metric.
 /// * In `oldest-power-loss` and `mass-power-loss`, the oldest 9 members, or 30 including these, lose power. Writes
 ///   begin 5 s after all others have noticed it.
-/// * In `mass-join` and `mass-start`, 25 members join 25 others at once, or all 100 are killed and started, on one
-///   core.
+/// * In `mass-join`, 25 members join 25 others at once; in `mass-growth`, 87 join 13. In `mass-start`, all 100 are
+///   killed and started. These rows run on one core. Their traffic and CPU time include the 20 stable seconds.
 /// * `replace` replaces 5 % of the members at a time, the oldest first, with `leave` and a new name. `resize` shrinks
 ///   to 62 members and grows to 75, five at a time. Meanwhile, each daemon writes a key every five seconds.
 /// * `revocation` watches with a granted token on each member. The time runs from the connection of the admin until the
