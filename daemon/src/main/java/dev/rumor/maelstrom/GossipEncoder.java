@@ -91,6 +91,7 @@ final class GossipEncoder {
             case Message.ReportIds ids -> throw notSupported(ids);
             case Message.Reports reports -> throw notSupported(reports);
             case Message.Attach _,
+                    Message.EntryIds _,
                     Message.Subscribe _,
                     Message.InTransit _,
                     Message.Query _,

@@ -72,6 +72,7 @@ class GossipCodecTest {
             Message.Heartbeat.class,
             Message.Reports.class,
             Message.ReportIds.class,
+            Message.EntryIds.class,
             Message.StateSync.class);
 
     private static Run run(Operation... operations) {

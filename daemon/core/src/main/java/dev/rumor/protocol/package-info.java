@@ -16,6 +16,7 @@
 /// | Package | Content |
 /// |---|---|
 /// | `version`, `log`, `health`, `cluster`, `message` | the values that nodes store and exchange |
+/// | `offers` | requests each offered entry or report from one peer |
 /// | `liveness` | the failure detector |
 /// | this package | the contract with the host; [Context] and [Timed] for the components |
 /// | `members` | the member list and the cluster version |
@@ -25,7 +26,7 @@
 /// | `routing` | the mesh, the tree, zones and detours |
 /// | `presence` | the entry of this node, and absent members |
 /// | `receipts` | which members have stored which records |
-/// | `transfer` | sends, compares and requests records |
+/// | `transfer` | sends, compares and requests records and entries |
 /// | `writing` | writes and trims records |
 /// | `trust` | with [Signatures]: checks the statements of peers |
 /// | `node` | creates the components, and passes each event to them |

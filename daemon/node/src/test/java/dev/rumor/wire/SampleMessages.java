@@ -84,6 +84,7 @@ public final class SampleMessages {
                     List.of(new Origin("db", 3)),
                     List.of(-5L, 8L)),
             new Message.ReportIds(Message.ReportIds.Purpose.REQUEST, List.of(-5L, 8L)),
+            new Message.EntryIds(true, List.of(new Message.EntryId(ORIGIN, MILLIS, -5))),
             new Message.Subscribe(List.of(new Message.Wanted(ORIGIN, LATE)), true),
             new Message.InTransit(),
             new Message.Claim(

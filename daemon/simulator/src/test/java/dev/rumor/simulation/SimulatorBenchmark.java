@@ -3,6 +3,7 @@ package dev.rumor.simulation;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.simulation.benchmark.FleetBenchmark;
+import dev.rumor.simulation.benchmark.StartBenchmark;
 import dev.rumor.simulation.benchmark.WritersBenchmark;
 import dev.rumor.simulation.experiment.Experiment;
 import dev.rumor.simulation.experiment.ExperimentPlan;
@@ -24,7 +25,8 @@ public final class SimulatorBenchmark {
         usage: swarm --benchmark NODES RATE SECONDS [CRASH_SHARE [all|majority]]
                swarm --benchmark writers NODES [dead]
                swarm --benchmark fleet NODES MINUTES
-        The last two forms need at least 5 nodes.""";
+               swarm --benchmark starts NODES
+        The last three forms need at least 5 nodes.""";
 
     private static final String NODES = "([5-9]|[1-9][0-9]{1,4})";
     private static final int RUNS = Integer.getInteger("runs", 1);
@@ -54,6 +56,9 @@ public final class SimulatorBenchmark {
                     line,
                     () -> WritersBenchmark.run(options(args, seed), args.length > 2)
                             .print(System.out));
+        }
+        if (line.matches("starts " + NODES)) {
+            return seed -> timed(line, () -> StartBenchmark.printAll(options(args, seed), System.out));
         }
         if (line.matches("fleet " + NODES + " [1-9][0-9]{0,3}")) {
             Duration duration = Duration.ofMinutes(Integer.parseInt(args[2]));

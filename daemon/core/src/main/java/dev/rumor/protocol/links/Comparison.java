@@ -10,6 +10,9 @@ public final class Comparison {
     /// A difference in the receipts or commits can last as long as a member is absent.
     private static final long SAME_DIFFERENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /// The peer can have a log whose member it has forgotten, so the wait for that member has to end.
+    private static final long MEMBERS_NANOS = Duration.ofSeconds(4).toNanos();
+
     private long nextMemberList;
     private long nextOwnLogRequest = Long.MIN_VALUE;
 
@@ -20,6 +23,20 @@ public final class Comparison {
 
     /// Whether the next vector of the peer names the records that this node has missed before it used the link.
     private boolean awaitsDifferences;
+
+    /// Until when this node waits for the members that it did not know in a vector; 0 before the first such vector.
+    private long awaitsMembersUntil;
+
+    /// Returns whether this is the first vector with unknown members, so that this node has to ask for them.
+    public boolean unknownMembersArrived(long now) {
+        boolean isFirst = awaitsMembersUntil == 0;
+        awaitsMembersUntil = isFirst ? now + MEMBERS_NANOS : awaitsMembersUntil;
+        return isFirst;
+    }
+
+    public boolean awaitsMembers(long now) {
+        return now < awaitsMembersUntil;
+    }
 
     public boolean maySendMemberList(long now) {
         return now >= nextMemberList;

@@ -148,7 +148,7 @@ public final class Links implements Timed {
                 identity.process(),
                 membership.versionOf(directory.origin()),
                 identity.wasAccepted(),
-                membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS),
+                membership.settledHash(),
                 settings.software(),
                 versions.current(),
                 ownClaim());

@@ -104,10 +104,10 @@ public final class FailureDetector {
         this.failures = new FailedContacts(clock, timing, graph, roster);
         this.overload = new Overload(clock, timing, roster);
         this.watches = new Watches(clock, timing, network, graph, roster, overload, new WatchListener());
-        this.probes = new Probes(clock, timing, network, graph, watches);
+        this.probes = new Probes(clock, timing, network, graph, watches, verdicts, overload);
         this.schedule = new ReportSchedule(clock, timing, overload, watches);
         this.sender = new ReportSender(self, clock, timing, network, graph, watches, verdicts);
-        this.reports = new ReportExchange(self, clock, timing, network, graph, sender, random);
+        this.reports = new ReportExchange(self, clock, timing, overload, network, graph, sender, random);
         this.inquiries = new Inquiries(clock, timing, network, graph, watches, sender);
         this.challenges = new Challenges(clock, timing, graph);
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
@@ -295,7 +295,7 @@ public final class FailureDetector {
     public void stop(Report.Phase last) {
         phase = last;
         publish();
-        sender.sendLast(self);
+        sender.sendLast();
         wake();
     }
 

@@ -19,7 +19,8 @@ public interface Network {
 
     Collection<? extends Peer> peers();
 
-    /// Whether the cluster forms a tree, and all members understand offers.
+    /// Whether reports follow the routes of the records, and offers repair the losses. The cluster version allows this
+    /// from 0.5 on in a tree, and from 0.6 on in a mesh.
     boolean usesOffers();
 
     /// The parent and the children of this node.

@@ -7,6 +7,8 @@ public interface Peer {
 
     Origin origin();
 
+    long connectedAt();
+
     /// When the last bytes have arrived, of any message.
     long receivedAt();
 
@@ -16,5 +18,17 @@ public interface Peer {
     /// Whether one end is the parent of the other.
     default boolean isTreeEdge() {
         return false;
+    }
+
+    /// In a mesh: whether the records of this origin arrive on this link.
+    default boolean delivers(Origin origin) {
+        return origin.equals(origin());
+    }
+
+    /// In a mesh: whether the records of this origin leave on this link.
+    ///
+    /// @param isOwn whether it is the origin of this node
+    default boolean takes(Origin origin, boolean isOwn) {
+        return isOwn;
     }
 }

@@ -11,6 +11,10 @@ import java.util.Map;
 ///
 /// A link that answers becomes a bridge only one step later. The usual watches have often returned by then, and
 /// many bridges would cause many reports.
+///
+/// A member that starts gets many links before the reports of its neighbours arrive, and each peer would become a
+/// bridge. A new link is therefore tried only after the time for which a neighbour may be silent, unless a verdict
+/// depends on it.
 final class Probes {
 
     /// One bridge usually leads to all members. Slow answers must not cause more of them.
@@ -30,10 +34,21 @@ final class Probes {
     private final Network network;
     private final Graph graph;
     private final Watches watches;
+    private final Verdicts verdicts;
+    private final Overload overload;
     private Map<Peer, Probe> probes = new LinkedHashMap<>();
     private long nextStep = Timing.NEVER;
 
-    Probes(Clock clock, Timing timing, Network network, Graph graph, Watches watches) {
+    Probes(
+            Clock clock,
+            Timing timing,
+            Network network,
+            Graph graph,
+            Watches watches,
+            Verdicts verdicts,
+            Overload overload) {
+        this.verdicts = verdicts;
+        this.overload = overload;
         this.clock = clock;
         this.timing = timing;
         this.network = network;
@@ -61,7 +76,7 @@ final class Probes {
             }
             nextStep = clock.now() + timing.step() / 2; // also for a watch, which can end before it goes up
             Watch watch = watches.get(peer.origin());
-            if (watch != null && watch.isWanted()) {
+            if (watch != null && watch.isWanted() || awaitsReports(peer)) {
                 continue;
             }
             Probe probe = before.get(peer);
@@ -76,6 +91,11 @@ final class Probes {
             }
         }
         network.send(untried, new Message.Ping(0));
+    }
+
+    private boolean awaitsReports(Peer peer) {
+        return clock.now() < peer.connectedAt() + new Timing(overload.timeout()).silence()
+                && verdicts.canWaitFor(peer.origin(), timing.suspicion());
     }
 
     long alarm() {

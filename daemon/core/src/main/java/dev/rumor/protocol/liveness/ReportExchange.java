@@ -6,6 +6,7 @@ import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.offers.Requests;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ final class ReportExchange {
     private final Origin self;
     private final Clock clock;
     private final ReportSender sender;
-    private final ReportRequests requests;
+    private final Requests<Peer, Long> requests;
     private final Network network;
     private final Graph graph;
     private final RandomGenerator random;
@@ -40,6 +41,7 @@ final class ReportExchange {
             Origin self,
             Clock clock,
             Timing timing,
+            Overload overload,
             Network network,
             Graph graph,
             ReportSender sender,
@@ -47,7 +49,7 @@ final class ReportExchange {
         this.self = self;
         this.clock = clock;
         this.sender = sender;
-        this.requests = new ReportRequests(clock, timing, network, graph.vertices());
+        this.requests = new Requests<>(new OfferedReports(timing, network, graph.vertices(), overload));
         this.network = network;
         this.graph = graph;
         this.random = random;
@@ -61,7 +63,7 @@ final class ReportExchange {
 
     void run() {
         sender.run();
-        requests.run();
+        requests.run(clock.now());
     }
 
     long alarm() {
@@ -97,7 +99,7 @@ final class ReportExchange {
             }
         }
         sender.holders().add(peer, held);
-        requests.offered(peer, lacking);
+        requests.offered(peer, lacking, clock.now());
     }
 
     /// Returns whether this node has to publish its report again, because the others have one of a former process.
@@ -127,7 +129,10 @@ final class ReportExchange {
             }
         }
         noteHolder(peer, reports);
-        requests.arrived(reports);
+        requests.arrived(
+                peer,
+                reports.stream().map(each -> Report.originHashOf(each.id())).toList(),
+                clock.now());
         return isOutdated;
     }
 
@@ -136,7 +141,7 @@ final class ReportExchange {
         for (Report report : reports) {
             Vertex vertex = graph.vertices().get(report.origin());
             if (vertex != null && vertex.report != null && vertex.report.version() == report.version()) {
-                vertex.noteSender(peer);
+                vertex.noteSender(network.connectsToAll() ? peer.delivers(report.origin()) : peer.isTreeEdge());
                 held.add(vertex);
             }
         }

@@ -4,6 +4,7 @@ import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One origin in the [Graph]. A simulation has one for each pair of members, so each field counts.
@@ -34,8 +35,8 @@ final class Vertex {
     /// See [Holders].
     private long holders;
 
-    /// Whether the report is new, and has come from this node or along the tree. Otherwise, the peers in the tree may
-    /// have it already.
+    /// Whether the report is new, and has come from this node or on the route of its records. Otherwise, the next
+    /// peers on this route may have it already.
     boolean isFresh;
 
     Vertex(Origin origin) {
@@ -71,9 +72,9 @@ final class Vertex {
         }
     }
 
-    /// Only the first sender of a report decides whether it has come along the tree.
-    void noteSender(Peer peer) {
-        isFresh &= peer.isTreeEdge() || holders != 0;
+    /// Only the first sender of a report decides whether it has come on its route.
+    void noteSender(boolean isRoute) {
+        isFresh &= isRoute || holders != 0;
     }
 
     void noteForwarded() {
@@ -116,13 +117,19 @@ final class Vertex {
         return report != null && report.phase() != Report.Phase.ENDING && report.hears(other);
     }
 
-    boolean hearsAny(List<Origin> members) {
-        for (Origin member : members) {
-            if (confirms(current(), member)) {
+    boolean hearsAny(Set<Origin> members) {
+        for (Contact contact : hasEnded() ? List.<Contact>of() : contacts()) {
+            if (contact.state() == Report.State.HEARD && members.contains(contact.member())) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// Whether the process has announced its stop.
+    boolean isLast() {
+        Report current = current();
+        return hasEnded() || current != null && current.phase() == Report.Phase.RESTARTING;
     }
 
     boolean hasEnded() {

@@ -167,13 +167,16 @@ public final class Membership implements Roster, Timed {
     /// Merges an entry that a peer has sent.
     ///
     /// @param isForwarded whether to send it to all peers if it contains something new
-    public void merge(Entry entry, boolean isForwarded) {
+    /// @return whether it has contained something new
+    public boolean merge(Entry entry, boolean isForwarded) {
+        int before = version;
         Member removed = entry instanceof Removal ? get(entry.origin()) : null;
         mergeAndSave(entry, isForwarded);
         if (removed != null) {
             // In the opposite order, a crash could leave a log whose origin has no entry at all.
             context.add(new Effect.DeleteEntry(removed));
         }
+        return version != before;
     }
 
     private void mergeAndSave(Entry entry, boolean isForwarded) {
@@ -653,6 +656,28 @@ public final class Membership implements Roster, Timed {
         entries.addAll(removals.values());
         entries.addAll(branches.values());
         return entries;
+    }
+
+    /// The member or the removal of this origin, followed by its branches.
+    public List<Entry> entriesOf(Origin origin) {
+        List<Entry> entries = new ArrayList<>(1);
+        Entry first = removals.containsKey(origin) ? removals.get(origin) : get(origin);
+        if (first != null) {
+            entries.add(first);
+        }
+        for (Branch branch : branches.values()) {
+            if (branch.origin().equals(origin)) {
+                entries.add(branch);
+            }
+        }
+        return entries;
+    }
+
+    /// The hash for a hello message. A node that knows no active peer states 0, and so gets the complete list.
+    public long settledHash() {
+        boolean knowsCluster = members.stream()
+                .anyMatch(each -> each.isActive() && !each.name().equals(settings.name()));
+        return knowsCluster ? hashAt(context.wallMillis() - DELIVERY_MILLIS) : 0;
     }
 
     /// The hash of the member list without the changes after this time.

@@ -38,7 +38,7 @@ public sealed interface Message {
     /// @param process random number of the process, which detects connections of a node to itself
     /// @param version version of the sender's entry in the member list, which increases with each start
     /// @param wasAccepted whether any peer has accepted this process before
-    /// @param entries hash of the sender's member list
+    /// @param entries hash of the sender's member list; 0 asks for the complete list
     /// @param claim null if the sender runs a release before 0.4, which must not receive a [Claim]
     record Hello(
             String cluster,
@@ -236,6 +236,16 @@ public sealed interface Message {
     ///     lacks
     record Entries(List<Entry> entries, boolean isComplete) implements Message {}
 
+    /// Names entries of the member list, from the cluster version 0.6 on.
+    ///
+    /// @param isRequest whether the receiver answers with all its entries of these origins. Otherwise, the sender
+    ///     has these entries, and the receiver requests those that it lacks
+    record EntryIds(boolean isRequest, List<EntryId> ids) implements Message {}
+
+    /// @param version that of a member; 0 for the other kinds of entries
+    /// @param hash the lower half of [Entry#contentHash]
+    record EntryId(Origin origin, long version, int hash) {}
+
     /// How the sender uses this connection, if the cluster forms a tree.
     ///
     /// @param isDetour whether the sender follows the shortest path to the root; its parent must do the same
@@ -366,7 +376,7 @@ public sealed interface Message {
     /// @param exceptions the logs for which this is not true, and how far one member has stored them
     record CheckpointReceipt(long id, List<Long> members, List<Receipt> exceptions) {}
 
-    /// In a tree: the hashes of the buckets of a list. The receiver sends its entries of the buckets that differ.
+    /// The hashes of the buckets of a list. The receiver sends or offers its entries of the buckets that differ.
     ///
     /// @param hashes at least one
     /// @param isAnswerRequired whether the receiver also sends its own summary

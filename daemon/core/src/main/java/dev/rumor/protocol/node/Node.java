@@ -40,6 +40,7 @@ import dev.rumor.protocol.routing.Topology;
 import dev.rumor.protocol.routing.ZoneTransfers;
 import dev.rumor.protocol.transfer.AntiEntropy;
 import dev.rumor.protocol.transfer.Branches;
+import dev.rumor.protocol.transfer.EntryExchange;
 import dev.rumor.protocol.transfer.Fetcher;
 import dev.rumor.protocol.transfer.RelayedStatements;
 import dev.rumor.protocol.transfer.Sender;
@@ -82,6 +83,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Fetcher fetcher;
     private final DiskHealth disk;
     private final ReceiptTracker receipts;
+    private final EntryExchange entries;
     private final AntiEntropy antiEntropy;
     private final Branches branches;
     private final Publisher publisher;
@@ -129,7 +131,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.receipts = new ReceiptTracker(
                 context, settings, random, directory, logs, membership, routes, paths, relay, liveness::isAwaited);
         this.relayed = new RelayedStatements(logs, relay, receipts, fetcher);
-        this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes, receipts);
+        this.entries = new EntryExchange(context, settings, membership, links, routes, paths);
+        this.antiEntropy =
+                new AntiEntropy(context, settings, random, logs, membership, fetcher, routes, receipts, entries);
         this.branches = new Branches(context, directory, logs, membership, receipts);
         this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
@@ -158,6 +162,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 sender,
                 fetcher,
                 disk,
+                entries,
                 antiEntropy,
                 receipts,
                 departures,
@@ -215,7 +220,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 Link link = links.received(received.link(), received.message());
                 Message verified = link == null ? null : verifier.verify(link, received.message());
                 if (verified != null) {
-                    received(link, verified);
+                    received(link, verified, received.message());
                 }
             }
             case Event.Receiving receiving -> receiving(links.get(receiving.link()));
@@ -306,7 +311,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     @Override
     public void linked(Link link) {
-        antiEntropy.linked(link);
+        entries.linked(link);
         routes.linked(link);
         liveness.linked(link);
         claims.linked(link);
@@ -334,7 +339,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     @Override
     public void vectorDue(Link link) {
         if (settings.hasConnections()) {
-            antiEntropy.sendRecentEntries(link);
+            entries.offerRecent(link);
             antiEntropy.start(link);
         }
         if (!antiEntropy.needsCompleteVector()) {
@@ -357,7 +362,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         liveness.visitFailed(member);
     }
 
-    private void received(Link link, Message received) {
+    /// @param original the message before the verifier has removed statements from it
+    private void received(Link link, Message received, Message original) {
         if (received instanceof Message.Runs || received instanceof Message.StateSync) {
             link.route().used(context.now());
         }
@@ -367,7 +373,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Heartbeat heartbeat -> liveness.received(link, heartbeat);
             case Message.ReportIds ids -> liveness.received(link, ids);
             case Message.Reports reports -> liveness.received(link, reports);
-            case Message.Entries entries -> received(link, entries);
+            case Message.Entries message -> received(link, message);
+            case Message.EntryIds ids -> entries.received(link, ids);
             case Message.Attach attach -> routes.attached(link, attach);
             case Message.Subscribe subscribe -> sender.subscribed(link, subscribe);
             case Message.InTransit _ -> zones.noticed(link);
@@ -396,7 +403,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                     links.memberListConfirmed();
                 }
             }
-            case Message.Vector vector -> received(link, vector);
+            case Message.Vector vector -> received(link, vector, (Message.Vector) original);
             case Message.History history -> {
                 branches.received(history);
                 fetcher.diverged(link, history.origin());
@@ -416,7 +423,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     private void received(Link link, Message.Entries message) {
-        antiEntropy.received(link, message, verifier);
+        entries.received(link, message, verifier);
         Member member = membership.get(link.origin());
         if (member != null && !routes.trustsForwardedReceipts()) {
             receipts.receivedRemovals(member, message.entries());
@@ -480,7 +487,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
-    private void received(Link link, Message.Vector vector) {
+    private void received(Link link, Message.Vector vector, Message.Vector original) {
         for (Message.Stored each : vector.stored()) {
             OriginLog log = logs.get(each.origin());
             if (log != null && log.contradicts(each.upTo())) {
@@ -489,7 +496,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 checkOwn(each.origin(), each.upTo());
             }
         }
-        antiEntropy.received(link, vector);
+        antiEntropy.received(link, vector, verifier.unknownOrigins(original));
         receipts.received(link, vector);
         if (vector.isComplete() && !link.progress().isPositionKnown()) {
             sender.positionsKnown(link, vector.stored());
@@ -565,17 +572,17 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (directory.isOpen() && antiEntropy.isCaughtUp()) {
             presence.activate();
         }
-        List<Entry> entries = membership.takeUnsent();
-        if (!entries.isEmpty()) {
+        List<Entry> unsent = membership.takeUnsent();
+        if (!unsent.isEmpty()) {
             // All peers need a branch before the records that belong to it. A leaving member waits until all peers
             // know its removal.
-            boolean isForAll = entries.stream().anyMatch(each -> each instanceof Branch || each instanceof Removal);
+            boolean isForAll = unsent.stream().anyMatch(each -> each instanceof Branch || each instanceof Removal);
             // The entry that moves this node in the tree cannot use the new route, because no other member knows it
             // yet.
             boolean hasMoved = isBehind != presence.details().has(Details.BEHIND);
             isBehind = presence.details().has(Details.BEHIND);
             List<Link> receivers = isForAll || hasMoved ? List.copyOf(links.all()) : routes.memberLinks();
-            context.send(receivers, new Message.Entries(entries, false));
+            entries.forward(unsent, receivers);
             departures.entriesSent();
         }
     }

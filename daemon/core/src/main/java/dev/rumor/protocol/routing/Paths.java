@@ -68,6 +68,11 @@ public final class Paths {
         return !versions.current().isBefore(ClusterVersion.V0_5);
     }
 
+    /// Whether all members understand offers of entries, and expect offers of reports in a mesh.
+    public boolean allowsAllOffers() {
+        return !versions.current().isBefore(ClusterVersion.V0_6);
+    }
+
     /// Changes with the graph.
     int version() {
         return detector == null ? 0 : replacements + detector.version();

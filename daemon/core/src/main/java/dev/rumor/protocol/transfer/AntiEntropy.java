@@ -3,10 +3,7 @@ package dev.rumor.protocol.transfer;
 import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Timed;
-import dev.rumor.protocol.cluster.Branch;
-import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.links.Link;
-import dev.rumor.protocol.links.Verifier;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -23,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -43,12 +39,6 @@ public final class AntiEntropy implements Timed {
     /// Added to the hash of a digest that must not count as a receipt.
     private static final int UNCONFIRMED = 1;
 
-    /// A member finds another parent within this time. The rounds find changes that it has missed for longer.
-    private static final long MAX_DETACHED_MILLIS = 30_000;
-
-    /// The peer usually has the changes of that time. For more of them, a summary is cheaper.
-    private static final int MAX_REPEATED_ENTRIES = 32;
-
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -56,6 +46,7 @@ public final class AntiEntropy implements Timed {
     private final Membership membership;
     private final Fetcher fetcher;
     private final Routing routes;
+    private final EntryExchange entries;
     private final Summaries summaries;
     private final ComparisonByList byList;
     private final ComparisonBySummary bySummary;
@@ -97,7 +88,8 @@ public final class AntiEntropy implements Timed {
             Membership membership,
             Fetcher fetcher,
             Routing routes,
-            ReceiptTracker receipts) {
+            ReceiptTracker receipts,
+            EntryExchange entries) {
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -105,7 +97,8 @@ public final class AntiEntropy implements Timed {
         this.membership = membership;
         this.fetcher = fetcher;
         this.routes = routes;
-        this.summaries = new Summaries(context, logs, membership, receipts);
+        this.entries = entries;
+        this.summaries = new Summaries(context, logs, receipts);
         this.byList = new ComparisonByList(context, settings, logs, membership);
         this.bySummary = new ComparisonBySummary(context, membership, routes, summaries, byList);
     }
@@ -119,46 +112,6 @@ public final class AntiEntropy implements Timed {
     }
 
     // --- version vectors
-
-    /// Sends the member list to a new peer, unless only recent changes differ. The peer always gets the branches: if
-    /// it fetched the records of a branch first, it could not move its own copy of them any more.
-    public void linked(Link link) {
-        if (!membership.branches().isEmpty()) {
-            sendBranches(link);
-        }
-        boolean isEqual =
-                link.hello().entries() == membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS);
-        if (settings.hasConnections() && !isEqual && !link.isDialler()) {
-            sendEntries(link); // the peer answers with those that this node lacks
-        }
-    }
-
-    /// With security, a peer accepts a branch only after the removal of its origin.
-    private void sendBranches(Link link) {
-        List<Entry> entries = new ArrayList<>(membership.branches());
-        if (context.hasSecurity()) {
-            membership.branches().stream()
-                    .map(branch -> membership.removal(branch.origin()))
-                    .filter(Objects::nonNull)
-                    .forEach(entries::add);
-        }
-        context.send(link, new Message.Entries(entries, false));
-    }
-
-    /// Sends the last changes of the member list to a peer that gets the next ones from this node. The handshake
-    /// has compared the earlier ones, but a link to a backup parent has carried none since.
-    public void sendRecentEntries(Link link) {
-        long missedMillis =
-                Math.min(Duration.ofNanos(context.now() - link.connectedAt()).toMillis(), MAX_DETACHED_MILLIS);
-        List<Entry> changes = membership.changesAfter(context.wallMillis() - missedMillis - Membership.DELIVERY_MILLIS);
-        if (changes.size() > MAX_REPEATED_ENTRIES && routes.sendsDifferences() && missedMillis > 0) {
-            changes = membership.changesAfter(context.wallMillis() - Membership.DELIVERY_MILLIS);
-            summaries.send(link, Message.Subject.MEMBERS, true);
-        }
-        if (!changes.isEmpty()) {
-            context.send(link, new Message.Entries(changes, false));
-        }
-    }
 
     /// Asks the peer which records it has stored.
     public void requestVector(Link link) {
@@ -195,15 +148,6 @@ public final class AntiEntropy implements Timed {
                 .add(log.toStored()));
         changed.clear();
         messages.forEach((links, stored) -> context.send(links, new Message.Vector(stored, false, false, false)));
-    }
-
-    private void sendEntries(Link link) {
-        if (!link.comparison().maySendMemberList(context.now())) {
-            return; // the peer has not answered yet
-        }
-        link.comparison()
-                .memberListSent(context.now(), settings.gossip().interval().toNanos());
-        policy().compareMembers(link);
     }
 
     // --- rounds
@@ -295,7 +239,7 @@ public final class AntiEntropy implements Timed {
     /// Returns whether the peer has stored the same records as this node.
     public boolean received(Link link, Message.Digest digest) {
         if (settings.hasConnections() && !hasSameEntries(digest)) {
-            sendEntries(link);
+            entries.compare(link);
         }
         long hash = logs.vectorHash(digest.cutoff());
         boolean isEqual = digest.vector() == hash;
@@ -325,35 +269,33 @@ public final class AntiEntropy implements Timed {
     }
 
     public void received(Link link, Message.Summary summary) {
-        equalBackoff = summary.subject() == Message.Subject.VECTOR ? 1 : equalBackoff;
-        summaries.received(link, summary);
+        if (summary.subject() == Message.Subject.MEMBERS) {
+            entries.received(link, summary);
+        } else {
+            equalBackoff = summary.subject() == Message.Subject.VECTOR ? 1 : equalBackoff;
+            summaries.received(link, summary);
+        }
     }
 
-    /// Merges the member list of a peer, and sends back the entries that the peer lacks.
-    public void received(Link link, Message.Entries message, Verifier verifier) {
-        // In a mesh with missing links, each hop would otherwise wait for a comparison.
-        boolean isForwarded =
-                (routes.isForwarding() || !routes.indirectMembers().isEmpty())
-                        && routes.memberLinks().stream().anyMatch(other -> other != link);
-        verifier.verify(link, message, entry -> membership.merge(entry, entry instanceof Branch || isForwarded));
-        if (!message.isComplete()) {
-            return;
+    /// With security, a node ignores the logs of members that it does not know yet, so such a vector would let it
+    /// catch up too early. It asks for these members, and then for the vector again.
+    ///
+    /// @return false if this vector has to count
+    private boolean awaitsMembers(Link link, List<Origin> unknown) {
+        if (unknown.isEmpty() || isCaughtUp()) {
+            return false;
         }
-        Map<String, Entry> known = new LinkedHashMap<>();
-        message.entries().forEach(entry -> known.put(entry.key(), entry));
-        List<Entry> missing = new ArrayList<>();
-        for (Entry entry : membership.entries()) {
-            if (!entry.equals(known.get(entry.key()))) {
-                missing.add(entry);
-            }
+        if (link.comparison().unknownMembersArrived(context.now())) {
+            entries.request(link, unknown);
+            requestVector(link);
         }
-        if (!missing.isEmpty()) {
-            context.send(link, new Message.Entries(missing, false));
-        }
+        return link.comparison().awaitsMembers(context.now());
     }
 
     /// Requests the records that the peer has and this node lacks.
-    public void received(Link link, Message.Vector vector) {
+    ///
+    /// @param unknown the origins that the [Verifier] has removed from the vector
+    public void received(Link link, Message.Vector vector, List<Origin> unknown) {
         Map<Origin, Long> missing = new LinkedHashMap<>();
         List<Message.Stored> closed = new ArrayList<>();
         boolean wereMissed = link.comparison().vectorArrived();
@@ -380,7 +322,8 @@ public final class AntiEntropy implements Timed {
         }
         // The vector can be older than the news that the peer has become active.
         boolean hasAll = vector.isActive() || membership.activeMembers() == 0 || !settings.hasConnections();
-        if (vector.isComplete() && hasAll && (catchUp == null || missing.size() < catchUp.size())) {
+        boolean isTarget = vector.isComplete() && hasAll && !awaitsMembers(link, unknown);
+        if (isTarget && (catchUp == null || missing.size() < catchUp.size())) {
             catchUp = missing;
         }
     }

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Exchanges complete version vectors and member lists. A mesh does this, and so does a tree below the cluster version
-/// 0.4.
+/// Exchanges complete version vectors. A mesh does this, and so does a tree below the cluster version 0.4.
 @NullMarked
 record ComparisonByList(Context context, Settings settings, Logs logs, Membership membership)
         implements ComparisonPolicy {
@@ -23,11 +22,6 @@ record ComparisonByList(Context context, Settings settings, Logs logs, Membershi
     @Override
     public void start(Link link, boolean isCaughtUp) {
         sendVector(link, false);
-    }
-
-    @Override
-    public void compareMembers(Link link) {
-        context.send(link, new Message.Entries(membership.entries(), true));
     }
 
     @Override

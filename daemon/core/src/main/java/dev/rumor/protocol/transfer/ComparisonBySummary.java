@@ -1,7 +1,6 @@
 package dev.rumor.protocol.transfer;
 
 import dev.rumor.protocol.Context;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.members.Membership;
 import dev.rumor.protocol.message.Message;
@@ -9,8 +8,8 @@ import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
-/// Exchanges [Summaries], because the lists of a tree are long, and each move of a member causes a comparison. A node
-/// that is still joining lacks most entries, so it gets the complete lists.
+/// Exchanges [Summaries], because the vectors of a tree are long, and each move of a member causes a comparison. A node
+/// that is still joining lacks most logs, so it gets the complete vector.
 @NullMarked
 final class ComparisonBySummary implements ComparisonPolicy {
 
@@ -46,16 +45,6 @@ final class ComparisonBySummary implements ComparisonPolicy {
             summaries.send(link, isCommittingAgain() ? Message.Subject.VECTOR : Message.Subject.COMMITS, false);
         } else {
             lists.sendVector(link, true);
-        }
-    }
-
-    @Override
-    public void compareMembers(Link link) {
-        Member peer = membership.get(link.origin());
-        if (peer != null && peer.isActive()) {
-            summaries.send(link, Message.Subject.MEMBERS, true);
-        } else {
-            lists.compareMembers(link);
         }
     }
 

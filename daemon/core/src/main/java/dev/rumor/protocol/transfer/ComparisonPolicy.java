@@ -3,7 +3,7 @@ package dev.rumor.protocol.transfer;
 import dev.rumor.protocol.links.Link;
 import org.jspecify.annotations.NullMarked;
 
-/// How two nodes find out in which records and members they differ. [AntiEntropy] decides when they do so, and chooses
+/// How two nodes find out in which records they differ. [AntiEntropy] decides when they do so, and chooses
 /// the policy, which can change with any event.
 @NullMarked
 interface ComparisonPolicy {
@@ -15,9 +15,6 @@ interface ComparisonPolicy {
 
     /// Whether this node sends new records on a link only after the complete version vector of the peer has arrived.
     boolean needsCompleteVector();
-
-    /// The hashes of the member lists differ.
-    void compareMembers(Link link);
 
     /// The hashes of the records or of the commits differ.
     void compareLogs(Link link, boolean isCommitLost, boolean isCaughtUp);

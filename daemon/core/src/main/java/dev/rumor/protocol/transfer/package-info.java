@@ -5,9 +5,10 @@
 /// | `Sender` | sends records from the log |
 /// | `Fetcher` | requests missing records, and skips them if no member has them |
 /// | `AntiEntropy` | compares records and member lists with random members |
+/// | `EntryExchange`, `OfferedEntries` | sends, offers and requests the entries of the member list |
 /// | `ComparisonPolicy` | the steps in which the next two differ |
 /// | `ComparisonByList` | a mesh, and a tree below the cluster version 0.4 |
-/// | `ComparisonBySummary`, `Summaries` | a tree, in which only the differences travel |
+/// | `ComparisonBySummary`, `Summaries`, `Buckets` | a tree, in which only the differences travel |
 /// | `Branches` | separates two different continuations of a log |
 /// | `RelayedStatements` | uses and answers the statements of members without a link |
 ///

@@ -94,6 +94,7 @@ public final class MessageVerifier implements Verifier {
             case Message.History history ->
                 canDivide(link, history) ? history : new Message.History(history.origin(), List.of(), List.of());
             case Message.Entries _,
+                    Message.EntryIds _,
                     Message.Heartbeat _,
                     Message.Reports _,
                     Message.ReportIds _,
@@ -120,6 +121,14 @@ public final class MessageVerifier implements Verifier {
                     Message.Hello _,
                     Message.Refusal _ -> message;
         };
+    }
+
+    @Override
+    public List<Origin> unknownOrigins(Message.Vector vector) {
+        return vector.stored().stream()
+                .map(Message.Stored::origin)
+                .filter(origin -> !isKnown(origin))
+                .toList();
     }
 
     private static <T> List<T> select(List<T> all, Predicate<T> condition) {

@@ -23,7 +23,8 @@ public record ClusterVersion(int major, int minor) implements Comparable<Cluster
     /// Members keep deletions on their disks, and compare them. With security, they seal the ends of their runs.
     public static final ClusterVersion V0_5 = new ClusterVersion(0, 5);
 
-    /// Rollouts take their evidence from the results of jobs, and a stage can begin in waves.
+    /// Rollouts take their evidence from the results of jobs, and a stage can begin in waves. Members offer their
+    /// entries before they send them.
     public static final ClusterVersion V0_6 = new ClusterVersion(0, 6);
 
     private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";

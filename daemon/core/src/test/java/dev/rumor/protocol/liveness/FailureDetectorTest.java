@@ -22,7 +22,12 @@ import org.junit.jupiter.api.Test;
 /// Reports that no correct member would send, and a host that serves its links in turn. The simulator tests the rest.
 class FailureDetectorTest {
 
-    private record Asker(Origin origin, long receivedAt, boolean isFull) implements Peer {}
+    private record Asker(Origin origin, long receivedAt, boolean isFull) implements Peer {
+        @Override
+        public long connectedAt() {
+            return 0;
+        }
+    }
 
     private static Report report(Origin origin, long version, Contact... contacts) {
         return new Report(origin, version, Report.Phase.RUNNING, List.of(contacts), GENUINE);

@@ -24,7 +24,12 @@ import org.junit.jupiter.api.Test;
 /// A node with a parent, a child and one watch.
 class OffersTest {
 
-    private record TreePeer(Origin origin, long receivedAt, boolean isFull, boolean isTreeEdge) implements Peer {}
+    private record TreePeer(Origin origin, long receivedAt, boolean isFull, boolean isTreeEdge) implements Peer {
+        @Override
+        public long connectedAt() {
+            return 0;
+        }
+    }
 
     private final Peer parent = new TreePeer(new Origin("parent", 1), Long.MAX_VALUE / 2, false, true);
     private final Peer child = new TreePeer(new Origin("child", 1), Long.MAX_VALUE / 2, false, true);

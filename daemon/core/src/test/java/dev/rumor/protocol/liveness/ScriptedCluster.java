@@ -141,6 +141,11 @@ public final class ScriptedCluster implements Clock, Roster, Network, Peer {
     }
 
     @Override
+    public long connectedAt() {
+        return Long.MIN_VALUE;
+    }
+
+    @Override
     public List<Peer> treePeers() {
         return tree;
     }

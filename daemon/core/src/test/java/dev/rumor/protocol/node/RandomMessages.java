@@ -232,7 +232,7 @@ final class RandomMessages {
     }
 
     Message next() {
-        return switch (random.nextInt(30)) {
+        return switch (random.nextInt(31)) {
             case 0 ->
                 new Message.DirectoryQuery(
                         target.settings.cluster(), Message.PROTOCOL, origin(), random.nextBoolean() ? claim() : null);
@@ -287,6 +287,10 @@ final class RandomMessages {
                         oneOf(List.of(Message.Subject.values())), List.of(number(), number()), random.nextBoolean());
             case 26 -> claim();
             case 27, 28 -> heartbeat();
+            case 30 ->
+                new Message.EntryIds(
+                        random.nextBoolean(),
+                        some(() -> new Message.EntryId(origin(), random.nextInt(30), (int) number())));
             case 29 -> random.nextBoolean() ? reports() : reportIds();
             default -> new Message.StatusAnswer(number(), random.nextBoolean(), (int) number(), List.of());
         };

@@ -500,13 +500,17 @@ class RegressionTest extends BothVersions {
     @Test
     void a_member_whose_clock_is_ahead_counts_in_comparisons() {
         connect();
+        TestHost.pass(Duration.ofMillis(1_100), host); // the peer has time to answer the list of the handshake
         long ahead = TestHost.WALL_MILLIS + Duration.ofHours(1).toMillis();
         long cutoff = TestHost.WALL_MILLIS << Run.CLOCK_COUNTER_BITS;
+        host.effects.clear();
         send(new Message.Digest(cutoff, 0, 0, 0));
-        int before = host.sent(Message.Entries.class).size();
+        Class<? extends Message> comparison =
+                version.isBefore(ClusterVersion.V0_6) ? Message.Entries.class : Message.Summary.class;
+        assertThat(host.sent(comparison)).isEmpty();
         send(new Message.Entries(List.of(member(PEER).withVersion(ahead, true)), false));
         send(new Message.Digest(cutoff, 0, 0, 0));
-        assertThat(host.sent(Message.Entries.class)).hasSizeGreaterThan(before);
+        assertThat(host.sent(comparison)).hasSize(1);
     }
 
     /// Another process with a copy of the directory can have sent a receipt with a version between the two.

@@ -3,6 +3,7 @@ package dev.rumor.protocol.node;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -120,6 +122,13 @@ public final class TestHost {
 
     static TestHost secured(Settings settings, TestSignatures signatures) {
         return new TestHost(settings, signatures.key().hashCode(), signatures).start();
+    }
+
+    /// Returns a host with a new directory that has only these entries.
+    static TestHost secured(Settings settings, TestSignatures signatures, List<Entry> entries) {
+        TestHost host = new TestHost(settings, signatures.key().hashCode(), signatures);
+        host.start(new Event.Started(Optional.empty(), 0, List.of(), 0, entries, WALL_MILLIS));
+        return host;
     }
 
     private TestHost start() {

@@ -78,6 +78,8 @@ class TreeTest extends BothVersions {
         peers.host.effects.clear();
 
         peers.send(B, CHILD);
+        peers.sentTo(B, Message.EntryIds.class)
+                .forEach(offer -> peers.send(B, new Message.EntryIds(true, offer.ids())));
 
         assertThat(peers.sentTo(B, Message.Entries.class))
                 .flatMap(Message.Entries::entries)

@@ -11,6 +11,7 @@ import static dev.rumor.wire.frame.FieldChecks.unknown;
 import dev.rumor.proto.peer.v2.Commit;
 import dev.rumor.proto.peer.v2.DirectoryQuery;
 import dev.rumor.proto.peer.v2.Entry;
+import dev.rumor.proto.peer.v2.EntryId;
 import dev.rumor.proto.peer.v2.Hello;
 import dev.rumor.proto.peer.v2.History;
 import dev.rumor.proto.peer.v2.Missing;
@@ -107,6 +108,10 @@ final class PeerDecoder {
                 new Message.Entries(
                         decodeAll(frame.getEntries().getEntriesList(), this::entry),
                         frame.getEntries().getComplete());
+            case ENTRY_IDS ->
+                new Message.EntryIds(
+                        frame.getEntryIds().getRequest(),
+                        decodeAll(frame.getEntryIds().getIdsList(), this::entryId));
             case ATTACH -> RouteCodec.decode(frame.getAttach());
             case SUBSCRIBE -> RouteCodec.decode(frame.getSubscribe(), this);
             case IN_TRANSIT -> new Message.InTransit();
@@ -204,6 +209,13 @@ final class PeerDecoder {
             case BRANCH -> new Branch(origin, position(message.getBranch().getFirst()));
             case CONTENT_NOT_SET -> throw new MalformedException("unknown type of a member list entry");
         };
+    }
+
+    private Message.EntryId entryId(EntryId message) throws MalformedException {
+        return new Message.EntryId(
+                origin(message.getOrigin()),
+                checkRange("a version", message.getVersion(), 0, Member.MAX_VERSION),
+                message.getHash());
     }
 
     private static Member member(Origin origin, dev.rumor.proto.peer.v2.Member message) throws MalformedException {

@@ -10,6 +10,7 @@ import dev.rumor.proto.peer.v2.DirectoryQuery;
 import dev.rumor.proto.peer.v2.DirectoryStatus;
 import dev.rumor.proto.peer.v2.Entries;
 import dev.rumor.proto.peer.v2.Entry;
+import dev.rumor.proto.peer.v2.EntryIds;
 import dev.rumor.proto.peer.v2.Fetch;
 import dev.rumor.proto.peer.v2.Hello;
 import dev.rumor.proto.peer.v2.History;
@@ -75,6 +76,7 @@ final class PeerEncoder {
             case Message.ReportIds message -> frame.setReportIds(LivenessCodec.encode(message));
             case Message.Reports message -> frame.setReports(LivenessCodec.encode(message, this::index));
             case Message.Entries message -> frame.setEntries(entries(message));
+            case Message.EntryIds message -> frame.setEntryIds(entryIds(message));
             case Message.Attach message -> frame.setAttach(attach(message));
             case Message.Subscribe message -> frame.setSubscribe(RouteCodec.encode(message, this));
             case Message.InTransit _ -> frame.setInTransit(InTransit.getDefaultInstance());
@@ -182,6 +184,17 @@ final class PeerEncoder {
     }
 
     // --- members
+
+    private EntryIds.Builder entryIds(Message.EntryIds message) {
+        EntryIds.Builder encoded = EntryIds.newBuilder().setRequest(message.isRequest());
+        for (Message.EntryId each : message.ids()) {
+            encoded.addIdsBuilder()
+                    .setOrigin(index(each.origin()))
+                    .setVersion(each.version())
+                    .setHash(each.hash());
+        }
+        return encoded;
+    }
 
     private Entries.Builder entries(Message.Entries message) {
         Entries.Builder entries = Entries.newBuilder().setComplete(message.isComplete());

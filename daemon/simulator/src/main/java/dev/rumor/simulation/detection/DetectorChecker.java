@@ -36,6 +36,7 @@ public final class DetectorChecker implements SimulationObserver {
     private final StabilityCheck stability;
     private final IdleCostCheck idleCost;
     private final FaultCostCheck faultCost;
+    private final EntryCostCheck entryCost;
     private final RemovalCheck removals;
 
     private BiConsumer<Property, String> violations = (property, text) -> {
@@ -60,6 +61,7 @@ public final class DetectorChecker implements SimulationObserver {
                 simulation.exemptions(),
                 text -> report(Property.MAJORITY, text));
         this.faultCost = new FaultCostCheck(simulation.hosts().size(), text -> report(Property.BOUNDED_COST, text));
+        this.entryCost = new EntryCostCheck(simulation.hosts().size(), text -> report(Property.BOUNDED_COST, text));
         this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
     }
 
@@ -162,6 +164,12 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
         faultCost.sent(from, message);
+        if (message instanceof Message.Entries entries
+                && processes.get(from) instanceof ProcessView sender
+                && processes.get(to) instanceof ProcessView receiver
+                && sender.offersEntries()) {
+            entryCost.sent(receiver, entries);
+        }
         if (mustBeIdle()) {
             stability.messageSent(from, to, message);
             idleCost.sent(bytes);
@@ -246,6 +254,7 @@ public final class DetectorChecker implements SimulationObserver {
         accuracy.checkAbsentMembers(now);
         completeness.check(processes.values(), now);
         faultCost.check(now);
+        entryCost.check(now);
         if (mustBeIdle()) {
             idleCost.check(processes.values(), now);
         } else {

@@ -130,6 +130,10 @@ final class ProcessView {
         clusterVersion = version;
     }
 
+    boolean offersEntries() {
+        return !clusterVersion.isBefore(ClusterVersion.V0_6);
+    }
+
     boolean usesDetector() {
         return !clusterVersion.isBefore(ClusterVersion.V0_4);
     }

@@ -8,7 +8,7 @@ public enum Property {
     COMPLETENESS,
     /// See [StabilityCheck].
     STABILITY,
-    /// See [IdleCostCheck] and [FaultCostCheck].
+    /// See [IdleCostCheck], [FaultCostCheck] and [EntryCostCheck].
     BOUNDED_COST,
 
     /// See [RemovalCheck].

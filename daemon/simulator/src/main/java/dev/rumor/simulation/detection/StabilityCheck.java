@@ -90,6 +90,7 @@ final class StabilityCheck {
                     Message.Receipts _,
                     Message.Reports _,
                     Message.ReportIds _,
+                    Message.EntryIds _,
                     Message.Runs _,
                     Message.Unavailable _ -> false;
         };

@@ -45,6 +45,7 @@ public enum TrafficKind {
                     Message.Heartbeat _,
                     Message.Reports _,
                     Message.ReportIds _,
+                    Message.EntryIds _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Entries _ -> MEMBERS;

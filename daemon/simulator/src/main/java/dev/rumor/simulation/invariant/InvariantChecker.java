@@ -172,6 +172,7 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.Summary _,
                     Message.Reports _,
                     Message.ReportIds _,
+                    Message.EntryIds _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Runs _,

@@ -36,6 +36,7 @@ final class MessageLimits {
     private static int listLength(Message message) {
         return switch (message) {
             case Message.Entries it -> it.entries().size();
+            case Message.EntryIds it -> it.ids().size();
             case Message.Reports it ->
                 Math.max(
                         it.reports().size(),

@@ -20,6 +20,7 @@ final class MessageVersions {
 
     private static ClusterVersion firstVersion(Message message) {
         return switch (message) {
+            case Message.EntryIds _ -> ClusterVersion.V0_6;
             case Message.AccessSync _, Message.ReportIds _ -> ClusterVersion.V0_5;
             case Message.Heartbeat _,
                     Message.Reports _,

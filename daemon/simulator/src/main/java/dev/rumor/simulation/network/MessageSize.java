@@ -86,6 +86,7 @@ public final class MessageSize {
                     Message.CheckpointReceipts _,
                     Message.Summary _ -> routes(message);
             case Message.Entries it -> BOOL + entries(it.entries());
+            case Message.EntryIds it -> BOOL + sum(it.ids(), each -> NESTED + origin(each.origin()) + NUMBER + FIXED32);
             case Message.Heartbeat _ -> 3 * FIXED32 + 2 * BOOL + 3 + FIXED64;
             case Message.Reports it -> reports(it);
             case Message.ReportIds it -> BOOL + NESTED + Long.BYTES * it.ids().size();

@@ -41,6 +41,13 @@ final class DetectorBugs {
                     "scheduleOffer(changes, 0); watches.peers().forEach(peer -> send(peer, Graph.reportsOf(news)));",
                     Clusters.scenario("power-loss-in-a-tree")),
             new PlantedBug(
+                    "members: a node sends its entries instead of offering them",
+                    1,
+                    "protocol/transfer/EntryExchange.java",
+                    "if (!paths.allowsAllOffers()) {",
+                    "if (true) {",
+                    Clusters.scenario("all-restart")),
+            new PlantedBug(
                     "detector: a node sends too many heartbeats",
                     4,
                     "protocol/liveness/Timing.java",

@@ -24,6 +24,7 @@
 /// | only users get staged values, and canaries come first | `RolloutAudience`, `Exposures` |
 /// | absences and removals | `AccuracyCheck`, `CompletenessCheck`, `RemovalCheck` |
 /// | verdicts, routes and traffic in a `SteadyState` | `StabilityCheck`, `RouteCheck`, `IdleCostCheck` |
+/// | the copies of reports and of entries | `FaultCostCheck`, `EntryCostCheck` |
 /// | the fault of one host stays there | `ContainmentChecker` |
 ///
 /// After its other checks, each scenario injects up to six outages, such as broken links, NAT and power loss.
