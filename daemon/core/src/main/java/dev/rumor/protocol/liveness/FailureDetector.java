@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 /// explains the steps.
 ///
 /// The methods for events only note the changes. [#run] does the work. Call it after each event.
-public final class FailureDetector {
+public final class FailureDetector implements Reachability {
 
     /// Reports are collected for this time, and for a time per member, before they are used and forwarded.
     private static final long BATCH_NANOS = 20_000_000;
@@ -498,33 +498,37 @@ public final class FailureDetector {
 
     // --- queries
 
+    @Override
     public Origin self() {
         return self;
     }
 
-    /// Whether a path leads to this member at the moment.
+    @Override
     public boolean isReachable(Origin member) {
         return graph.isReachable(member);
     }
 
-    /// The number of reachable nodes, including this one.
+    @Override
     public int reachable() {
         return graph.reachable();
     }
 
     /// The number of links between this member and each other reachable one. Only reports count, so all nodes compute
     /// the same.
+    @Override
     public Map<Origin, Integer> distancesFrom(Origin member, Predicate<Origin> isAvoided) {
         return graph.distancesFrom(member, isAvoided);
     }
 
     /// Whether this node expects heartbeats from the member, and has not received any data for too long.
+    @Override
     public boolean isSilent(Origin member) {
         Watch watch = watches.get(member);
         return watch != null && watch.isSilent();
     }
 
     /// Whether most members around this node are too slow. It then postpones work that is not urgent.
+    @Override
     public boolean isOverloaded() {
         return overload.isOverloaded();
     }
@@ -538,7 +542,7 @@ public final class FailureDetector {
                                 graph.isReachable(each) && graph.current(each) != null || verdicts.isAbsent(each));
     }
 
-    /// Changes when [#isReachable] does.
+    @Override
     public int version() {
         return graph.version();
     }

@@ -30,6 +30,7 @@ import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.origins.Logs;
 import dev.rumor.protocol.origins.OriginLog;
 import dev.rumor.protocol.presence.Claims;
+import dev.rumor.protocol.presence.FailureOracle;
 import dev.rumor.protocol.presence.Liveness;
 import dev.rumor.protocol.presence.Presence;
 import dev.rumor.protocol.receipts.ReceiptTracker;
@@ -110,6 +111,16 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// @param random the only source of random numbers
     /// @param signatures null without security
     public Node(Settings settings, RandomGenerator random, Signatures signatures) {
+        this(settings, random, signatures, null);
+    }
+
+    /// Creates a node for a simulation. It runs no failure detector, so real members would find it absent.
+    public static Node withOracle(
+            Settings settings, RandomGenerator random, Signatures signatures, FailureOracle oracle) {
+        return new Node(settings, random, signatures, oracle);
+    }
+
+    private Node(Settings settings, RandomGenerator random, Signatures signatures, FailureOracle oracle) {
         this.context = new Context(signatures);
         this.settings = settings;
         this.membership = new Membership(context, settings);
@@ -122,7 +133,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.routes = new Topology(context, settings, random, directory, links, logs, membership, paths, this);
         Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);
-        this.liveness = new Liveness(context, settings, random, membership, links, routes, paths);
+        this.liveness = new Liveness(context, settings, random, membership, links, routes, paths, oracle);
         this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
         this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);

@@ -7,10 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A way to find the absent members: [HeartbeatDetection], or [AnnouncedAbsences] below the cluster version 0.4. Both
-/// write the verdicts of the member list.
+/// A way to find the absent members: [HeartbeatDetection], or [AnnouncedAbsences] below the cluster version 0.4. A
+/// simulation can use [OracleDetection]. All of them write the verdicts of the member list.
 @NullMarked
 interface AbsenceDetection {
+
+    /// The cluster version allows this way from now on.
+    default void takeOver() {}
 
     void linked(Link link);
 

@@ -76,8 +76,8 @@ final class HeartbeatDetection implements AbsenceDetection {
         network.stayConnected(FailureDetector.firstNeighbours(self, membership, verdicts));
     }
 
-    /// The cluster version allows heartbeats from now on.
-    void takeOver() {
+    @Override
+    public void takeOver() {
         membership.dropAnnouncedAbsences();
         verdicts.missing().forEach(this::save);
     }

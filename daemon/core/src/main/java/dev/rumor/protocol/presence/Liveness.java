@@ -32,11 +32,15 @@ public final class Liveness implements Timed {
     private final Paths paths;
     private final HeartbeatDetection heartbeats;
 
-    /// Changes at most once, to [#heartbeats].
+    /// The same as [#heartbeats], unless an oracle replaces them. Their detector then never starts.
+    private final AbsenceDetection preferred;
+
+    /// Changes at most once, to [#preferred].
     private AbsenceDetection current;
 
     private boolean hasStarted;
 
+    /// @param oracle null except in a simulation without the failure detector
     public Liveness(
             Context context,
             Settings settings,
@@ -44,12 +48,14 @@ public final class Liveness implements Timed {
             Membership membership,
             Links links,
             Routing routes,
-            Paths paths) {
+            Paths paths,
+            @Nullable FailureOracle oracle) {
         this.settings = settings;
         this.membership = membership;
         this.links = links;
         this.paths = paths;
         this.heartbeats = new HeartbeatDetection(context, settings, random, membership, links, routes, paths);
+        this.preferred = oracle == null ? heartbeats : new OracleDetection(oracle, membership, routes, paths);
         this.current = new AnnouncedAbsences(context, membership, links, routes);
     }
 
@@ -77,9 +83,9 @@ public final class Liveness implements Timed {
         if (!settings.hasConnections()) {
             return;
         }
-        if (current != heartbeats && allowsHeartbeats(version)) {
-            current = heartbeats;
-            heartbeats.takeOver();
+        if (current != preferred && allowsHeartbeats(version)) {
+            current = preferred;
+            preferred.takeOver();
         }
         current.finish(self);
     }

@@ -5,6 +5,7 @@
 /// | `Presence`, `EntryFormat` | publish the entry of this node, and remove members |
 /// | `Liveness`, `AbsenceDetection` | decide which members are absent |
 /// | `HeartbeatDetection`, `DetectorNetwork` | run the failure detector of the package `liveness` |
+/// | `OracleDetection`, `FailureOracle` | only in a simulation: replace the failure detector |
 /// | `Claims` | carries the claims of two processes with the same name |
 /// | `AnnouncedAbsences` | only below the cluster version 0.4: replaces the failure detector |
 /// | `LegacyEntryFormat` | only at the cluster version 0.2: an entry without details |

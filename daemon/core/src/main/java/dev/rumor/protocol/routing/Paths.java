@@ -4,7 +4,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
-import dev.rumor.protocol.liveness.FailureDetector;
+import dev.rumor.protocol.liveness.Reachability;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.members.Membership;
@@ -36,7 +36,7 @@ public final class Paths {
     private final VersionAgreement versions;
     private final RouteRules legacyRules;
 
-    private @Nullable FailureDetector detector;
+    private @Nullable Reachability detector;
 
     /// The distances from each source for which they were needed in this [#version].
     private final Map<Origin, Map<Origin, Integer>> distances = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ public final class Paths {
         this.legacyRules = new LegacyRouteRules(membership);
     }
 
-    public void use(FailureDetector newDetector) {
+    public void use(Reachability newDetector) {
         replacements = version() + 1;
         detector = newDetector;
     }
@@ -88,7 +88,7 @@ public final class Paths {
         return detector == null ? 1 : detector.reachable();
     }
 
-    /// See [FailureDetector#isOverloaded].
+    /// See [Reachability#isOverloaded].
     public boolean isOverloaded() {
         return detector != null && detector.isOverloaded();
     }
@@ -152,7 +152,7 @@ public final class Paths {
     }
 
     private List<Link> earlierLinks(Origin source) {
-        FailureDetector graph = detector;
+        Reachability graph = detector;
         if (graph == null || !graph.isReachable(source)) {
             return List.of();
         }
