@@ -271,6 +271,20 @@ class ArchitectureTest {
         return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
     }
 
+    /// A real node with an oracle would send no heartbeats, and all other members would find it absent.
+    @Test
+    void onlyTheSimulatorReplacesTheFailureDetector() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("dev.rumor.protocol..", "dev.rumor.simulation")
+                .should()
+                .dependOnClassesThat(simpleName("FailureOracle"))
+                .orShould()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it is Node.withOracle", access -> access.getName().equals("withOracle")))
+                .check(CLASSES);
+    }
+
     @Test
     void theReceiptsHaveOneEntryClass() {
         classes()

@@ -57,6 +57,11 @@ final class SimulateCommand implements Callable<Integer> {
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,9}([.][0-9]{1,6})?");
     private static final Pattern RANGE = Pattern.compile("([^.]+)[.][.]([^.]+)");
 
+    /// A longer delay would use up most of [Experiment#SETTLING_LIMIT].
+    private static final Duration MAX_DETECTION = Duration.ofSeconds(30);
+
+    private static final String DETECTION_RANGE = "0ms to 30s";
+
     // --- options that influence the simulation
 
     private static final SettingGroup SIMULATION = new SettingGroup("Simulation");
@@ -113,6 +118,16 @@ final class SimulateCommand implements Callable<Integer> {
 
     private static final Setting<Boolean> JOIN = SIMULATION.add(Setting.flag(
             "join", "Start the nodes one after the other. Otherwise they know each other from the start."));
+
+    private static final Setting<Duration> DETECT_AFTER = SIMULATION.add(Setting.of(
+            "detect-after",
+            "DURATION",
+            DETECTION_RANGE,
+            text -> parseTime(text.toLowerCase(Locale.ROOT))
+                    .filter(time -> time.compareTo(MAX_DETECTION) <= 0)
+                    .orElseThrow(() -> Setting.outOfRange(text, DETECTION_RANGE)),
+            "Do not simulate the failure detector, which is slow with many nodes. The nodes learn of each crash,"
+                    + " restart, partition and its end after this time, for example 2s."));
 
     // --- options for a rollout
 
@@ -301,7 +316,8 @@ final class SimulateCommand implements Callable<Integer> {
                 options.get(SEED),
                 !options.get(NO_LINKS),
                 options.get(JOIN),
-                ZoneOptions.read(options));
+                ZoneOptions.read(options),
+                options.find(DETECT_AFTER));
         plan.validationError().ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });

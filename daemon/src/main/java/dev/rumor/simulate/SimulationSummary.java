@@ -42,7 +42,7 @@ public final class SimulationSummary {
                 .row(row("broadcast --wait all returns", result.timeToConfirm()))
                 .print(out);
         out.println("");
-        new Table()
+        Table facts = new Table()
                 .row(
                         "hops",
                         format(
@@ -52,8 +52,9 @@ public final class SimulationSummary {
                 .row("repaired", repaired())
                 .row("faults", count(result.partitions(), "partition") + ", " + count(result.crashes(), "crash"))
                 .row("invariants", Quantity.number(result.checks()) + " checks, no violation")
-                .row("result", outcome())
-                .print(out);
+                .row("result", outcome());
+        plan.detectAfter().ifPresent(delay -> facts.row("detector", withoutDetector(delay)));
+        facts.print(out);
         out.println("");
         Table traffic = new Table().row("PER NODE AND SECOND", "MESSAGES", "BYTES");
         result.traffic()
@@ -108,6 +109,10 @@ public final class SimulationSummary {
                 Quantity.number(result.records()),
                 Quantity.format(realTime),
                 speed);
+    }
+
+    private static String withoutDetector(Duration delay) {
+        return "not simulated, and its traffic is omitted; nodes learn of faults after " + Quantity.format(delay);
     }
 
     private String repaired() {
@@ -179,6 +184,8 @@ public final class SimulationSummary {
                 .put("events", result.events())
                 .put("wall_seconds", realTime.toMillis() / 1000.0)
                 .put("wall_times_real_time", plan.duration().toNanos() / (double) Math.max(1, realTime.toNanos()));
+        plan.detectAfter()
+                .ifPresent(delay -> json.put("detector_simulated", false).put("detect_after_ms", delay.toMillis()));
         if (!result.zones().isEmpty()) {
             json.put("between_zones", betweenZones());
         }

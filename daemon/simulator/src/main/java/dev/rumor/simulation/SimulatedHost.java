@@ -114,10 +114,7 @@ public final class SimulatedHost implements Endpoint {
     private void startNode(List<String> seeds) {
         settings = simulation.settings(
                 name, simulation.host(number) == this ? name : name + "-clone", !seeds.isEmpty(), software);
-        node = new Node(
-                settings,
-                simulation.random().split(),
-                simulation.hasSecurity() ? new SimulatedSignatures(name, simulation.encoder()) : null);
+        node = simulation.createNode(this, settings);
         start(runsRelease02() ? Release02.wrap(node::handle) : node::handle, seeds);
         if (isTransient && !runsRelease02()) {
             handle(new Event.DetailChanged(Details.TRANSIENT, "true"));

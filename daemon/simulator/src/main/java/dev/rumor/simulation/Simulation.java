@@ -2,6 +2,7 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
@@ -10,6 +11,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.node.Node;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.InitialEntries;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -64,6 +66,9 @@ public final class Simulation {
     private StoredHistory.Options history = new StoredHistory.Options(10, 64 << 20, 8 << 20);
 
     private int keptRemovals = Removal.MAX_KEPT;
+
+    /// Null if the nodes run their failure detectors.
+    private SimulatedOracle oracle;
 
     private long lastRequest;
     private boolean hasSecurity;
@@ -244,7 +249,11 @@ public final class Simulation {
     public void partition(Partition partition, String description) {
         observers.faultInjected(description);
         this.partition = partition;
-        network.setPartition(withoutCutOffZones(withoutCutOffHosts(partition)));
+        Partition effective = withoutCutOffZones(withoutCutOffHosts(partition));
+        network.setPartition(effective);
+        if (oracle != null) {
+            oracle.partitionChanged(effective);
+        }
     }
 
     private Partition withoutCutOffHosts(Partition open) {
@@ -400,6 +409,20 @@ public final class Simulation {
 
     public boolean hasSecurity() {
         return hasSecurity;
+    }
+
+    /// Replaces the failure detectors: the nodes learn of each crash, restart and change of the partition after this
+    /// delay. Call this before they start.
+    public void useOracle(Duration delay) {
+        oracle = new SimulatedOracle(this, delay);
+        observe(oracle);
+    }
+
+    Node createNode(SimulatedHost host, Settings settings) {
+        Signatures signatures = hasSecurity ? new SimulatedSignatures(host.name(), encoder) : null;
+        return oracle == null
+                ? new Node(settings, random.split(), signatures)
+                : Node.withOracle(settings, random.split(), signatures, oracle.of(host));
     }
 
     /// Sets the limits of the history and of the commits, for all processes that start from now on.

@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
@@ -103,7 +104,8 @@ public final class SimulatorBenchmark {
                 seed,
                 true,
                 false,
-                Zones.NONE);
+                Zones.NONE,
+                Optional.empty());
     }
 
     private static void measure(ExperimentPlan plan) {

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -117,7 +118,8 @@ final class ModelComparison implements Callable<Integer> {
                         1,
                         true,
                         false,
-                        Zones.NONE),
+                        Zones.NONE,
+                        Optional.empty()),
                 new Experiment.ProgressListener() {});
         double modelBytes = model.traffic().stream()
                         .filter(each -> each.kind() == TrafficKind.PUSH || each.kind() == TrafficKind.REPAIR)

@@ -55,6 +55,7 @@ public final class Experiment {
         this.plan = plan;
         this.listener = listener;
         this.simulation = new Simulation(plan.simulationOptions());
+        plan.detectAfter().ifPresent(simulation::useOracle);
         this.checker = InvariantChecker.of(simulation);
         this.statistics = new Statistics(
                 simulation, plan, record -> listener.recordReachedAllNodes(record.number, record.allAfter()));

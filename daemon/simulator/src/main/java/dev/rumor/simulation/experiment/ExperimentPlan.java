@@ -26,6 +26,7 @@ import java.util.Optional;
 /// @param usesConnections whether the nodes use connections; otherwise lost messages are not sent again
 /// @param isJoining whether the nodes join one after the other; otherwise they already form a cluster when they
 ///     start
+/// @param detectAfter the delay after which the nodes learn of faults; empty if they run the failure detector
 public record ExperimentPlan(
         int nodes,
         Settings.Gossip gossip,
@@ -42,7 +43,8 @@ public record ExperimentPlan(
         long seed,
         boolean usesConnections,
         boolean isJoining,
-        Zones zones) {
+        Zones zones,
+        Optional<Duration> detectAfter) {
 
     /// The maximum number of [Settings#fixedMembers].
     private static final int MAX_NODES_WITHOUT_CONNECTIONS = 65;
@@ -71,6 +73,9 @@ public record ExperimentPlan(
         }
         if (!usesConnections && isJoining) {
             return Optional.of("--join and --no-links cannot be combined");
+        }
+        if (!usesConnections && detectAfter.isPresent()) {
+            return Optional.of("--detect-after and --no-links cannot be combined");
         }
         for (Span partition : partitions) {
             if (partition.to().compareTo(duration) > 0) {

@@ -9,6 +9,7 @@ import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ExperimentTest {
@@ -38,7 +39,8 @@ class ExperimentTest {
                 7,
                 usesConnections,
                 isJoining,
-                Zones.NONE);
+                Zones.NONE,
+                Optional.empty());
     }
 
     private static ExperimentPlan planWithoutFaults(int nodes, int minTreeMembers) {
