@@ -10,6 +10,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
+import dev.rumor.simulate.SimulationProgress;
 import dev.rumor.simulate.SimulationReport;
 import dev.rumor.simulate.SimulationSummary;
 import dev.rumor.simulation.experiment.Experiment;
@@ -50,9 +51,6 @@ import picocli.CommandLine.Spec;
             ""
         })
 final class SimulateCommand implements Callable<Integer> {
-
-    private static final long PROGRESS_NANOS = Duration.ofMillis(200).toNanos();
-    private static final String ERASE_LINE = "\r\033[K";
 
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,9}([.][0-9]{1,6})?");
     private static final Pattern RANGE = Pattern.compile("([^.]+)[.][.]([^.]+)");
@@ -269,11 +267,12 @@ final class SimulateCommand implements Callable<Integer> {
         } catch (IllegalArgumentException invalid) {
             throw SettingOptions.usageError(spec, invalid.getMessage());
         }
-        ProgressPrinter progress = new ProgressPrinter(plan, options.get(VERSIONS));
+        SimulationProgress progress = new SimulationProgress(stdio, plan, options.get(VERSIONS), System::nanoTime);
         ExperimentResult result;
         try {
             result = Experiment.run(plan, rollout, progress);
         } catch (ExperimentRollout.RefusedException refused) {
+            progress.erase();
             throw SettingOptions.usageError(spec, "--rollout: " + refused.getMessage());
         } catch (Violation violation) {
             progress.erase();
@@ -281,8 +280,7 @@ final class SimulateCommand implements Callable<Integer> {
             return ExitCode.FAILED.number();
         }
         progress.erase();
-        SimulationSummary summary =
-                new SimulationSummary(plan, result, Duration.ofNanos(System.nanoTime() - progress.startNanos));
+        SimulationSummary summary = new SimulationSummary(plan, result, progress.elapsed());
         boolean written =
                 report.isEmpty() || write(new SimulationReport(commandText(options), plan, result), report.get());
         if (options.get(JSON)) {
@@ -371,61 +369,6 @@ final class SimulateCommand implements Callable<Integer> {
         } catch (IOException failed) {
             stdio.printError("cannot write the report to " + file + ": " + failed.getMessage());
             return false;
-        }
-    }
-
-    /// Shows the progress in one line on a terminal, and the committed versions with `--versions`.
-    private final class ProgressPrinter implements Experiment.ProgressListener {
-        private final ExperimentPlan plan;
-        private final boolean printsVersions;
-        private final long startNanos = System.nanoTime();
-        private long nextNanos = startNanos + 5 * PROGRESS_NANOS;
-        private boolean shown;
-
-        private ProgressPrinter(ExperimentPlan plan, boolean printsVersions) {
-            this.plan = plan;
-            this.printsVersions = printsVersions;
-        }
-
-        @Override
-        public void progressed(double share, long records) {
-            long now = System.nanoTime();
-            if (now < nextNanos) {
-                return;
-            }
-            nextNanos = now + PROGRESS_NANOS;
-            shown = shown || stdio.showsProgress(printsVersions);
-            if (shown) {
-                double nanos = share * plan.duration().toNanos();
-                stdio.writeError(String.format(
-                        Locale.ROOT,
-                        "%s%.0f %% of %s simulated, %s records, %.1f times as fast as real time",
-                        ERASE_LINE,
-                        100 * share,
-                        Quantity.format(plan.duration()),
-                        Quantity.number(records),
-                        nanos / (now - startNanos)));
-            }
-        }
-
-        private void erase() {
-            if (shown) {
-                stdio.writeError(ERASE_LINE);
-            }
-        }
-
-        @Override
-        public void recordReachedAllNodes(int number, long afterNanos) {
-            if (printsVersions) {
-                stdio.out()
-                        .println(String.format(
-                                Locale.ROOT,
-                                "committed version %d on %d/%d nodes in %s",
-                                number,
-                                plan.nodes(),
-                                plan.nodes(),
-                                SimulationSummary.time(afterNanos)));
-            }
         }
     }
 }

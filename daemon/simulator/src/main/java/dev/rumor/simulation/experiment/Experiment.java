@@ -32,9 +32,8 @@ public final class Experiment {
 
     public interface ProgressListener {
 
-        /// @param share the share of the duration that has passed, 0 to 1
-        /// @param records number of records that have been broadcast
-        default void progressed(double share, long records) {}
+        /// Called very often, so it must be fast.
+        default void progressed(ExperimentProgress progress) {}
 
         /// @param number number of the record in the order of the broadcasts, starting at 1
         default void recordReachedAllNodes(int number, long afterNanos) {}
@@ -48,6 +47,7 @@ public final class Experiment {
     private final Simulation simulation;
     private final InvariantChecker checker;
     private final Statistics statistics;
+    private final ProgressTracker progress;
     private final SplittableRandom random;
     private final Optional<ExperimentRollout> rollout;
 
@@ -60,6 +60,8 @@ public final class Experiment {
         this.statistics = new Statistics(
                 simulation, plan, record -> listener.recordReachedAllNodes(record.number, record.allAfter()));
         simulation.observe(statistics);
+        this.progress = new ProgressTracker(simulation, listener::progressed);
+        simulation.observe(progress);
         this.random = new SplittableRandom(plan.seed() ^ 0x57ad7);
         this.rollout = rolloutPlan.map(each -> new ExperimentRollout(simulation, each, plan.payload()));
     }
@@ -80,12 +82,14 @@ public final class Experiment {
         rollout.ifPresent(ExperimentRollout::awaitReadiness);
         listener.formed(simulation);
         statistics.start();
+        progress.begin(ExperimentProgress.Phase.BROADCASTING);
         Optional<ZoneTraffic> zones =
                 plan.zones().isEmpty() ? Optional.empty() : Optional.of(ZoneTraffic.of(simulation));
         rollout.ifPresent(ExperimentRollout::start);
         schedulePartitions();
         int crashes = scheduleCrashes();
         broadcastRecords();
+        progress.begin(ExperimentProgress.Phase.SETTLING);
         long settledNanos = awaitAllRecords();
         return statistics.result(
                 settledNanos,
@@ -158,7 +162,6 @@ public final class Experiment {
             long end = startedAt + period * statistics.periodNanos();
             simulation.run(Duration.ofNanos(end - simulation.now()));
             statistics.endPeriod();
-            listener.progressed((double) period / Statistics.PERIODS, statistics.records());
         }
     }
 

@@ -105,10 +105,6 @@ final class Statistics implements SimulationObserver {
                 (int) simulation.hosts().stream().filter(host -> !host.isUp()).count();
     }
 
-    int records() {
-        return records.size();
-    }
-
     boolean haveAcknowledgedRecordsReachedAll() {
         return records.stream().allMatch(record -> !record.isAcknowledged || record.hasReachedAll());
     }
