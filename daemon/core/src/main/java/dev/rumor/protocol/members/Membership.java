@@ -487,12 +487,17 @@ public final class Membership implements Roster, Timed {
     public List<Member> ranked() {
         if (ranked == null) {
             List<Member> sorted = new ArrayList<>(members);
-            sorted.sort(Comparator.comparing((Member each) -> isBehind(each.origin()))
-                    .thenComparingLong(Member::joinedMillis)
-                    .thenComparing(Member::origin));
+            sorted.sort(rankOrder());
             ranked = sorted;
         }
         return ranked;
+    }
+
+    /// The order of [#ranked].
+    public Comparator<Member> rankOrder() {
+        return Comparator.comparing((Member each) -> isBehind(each.origin()))
+                .thenComparingLong(Member::joinedMillis)
+                .thenComparing(Member::origin);
     }
 
     /// The number of active members. A host without connections knows it from the start.

@@ -27,19 +27,27 @@ final class Ranking {
     /// @param older the members that have joined before this node and can be its parent, the oldest one first
     /// @return their names, the best one first
     static List<String> candidates(Member self, List<Member> older, int fanout, boolean usesZones) {
+        Set<String> candidates = new LinkedHashSet<>();
+        if (usesZones) {
+            addByZone(self, older, fanout, candidates);
+        } else {
+            add(Hash.of(self.name()), older, fanout, candidates);
+        }
+        return List.copyOf(candidates);
+    }
+
+    private static void addByZone(Member self, List<Member> older, int fanout, Set<String> candidates) {
         List<Member> ownZone = new ArrayList<>();
         Map<String, Member> oldestOfZone = new LinkedHashMap<>();
         for (Member member : older) {
-            if (!usesZones || member.zone().equals(self.zone())) {
+            if (member.zone().equals(self.zone())) {
                 ownZone.add(member);
             } else {
                 oldestOfZone.putIfAbsent(member.zone(), member);
             }
         }
-        Set<String> candidates = new LinkedHashSet<>();
         add(Hash.of(self.name()), ownZone, fanout, candidates);
         add(Hash.of(self.name()), List.copyOf(oldestOfZone.values()), fanout, candidates);
-        return List.copyOf(candidates);
     }
 
     private static void add(long own, List<Member> older, int fanout, Set<String> candidates) {

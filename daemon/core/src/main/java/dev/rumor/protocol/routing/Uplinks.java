@@ -46,6 +46,7 @@ final class Uplinks {
     /// The members that have joined before this node, and the inputs from which they were determined.
     private List<Member> older = List.of();
 
+    private UsableParents usable;
     private List<Member> ranked = List.of();
     private List<Origin> missing = List.of();
     private boolean usesZones;
@@ -71,6 +72,7 @@ final class Uplinks {
         this.membership = membership;
         this.paths = paths;
         this.candidates = new Candidates(context, links);
+        this.usable = new UsableParents(membership, older);
         this.start = new FleetStart(context, settings, membership, paths);
         this.firstSince = context.now();
     }
@@ -137,19 +139,20 @@ final class Uplinks {
                     .takeWhile(member -> !member.name().equals(settings.name()))
                     .count();
             older = ranked.subList(0, rank);
+            usable = new UsableParents(membership, older);
             second = isOlder(second) ? second : null;
             setFirst(isOlder(first) ? first : null);
         }
         second = second != null && excluded.contains(second.origin()) ? null : second;
-        List<Member> usable = older.stream()
-                .filter(each ->
-                        !excluded.contains(each.origin()) && !each.addresses().isEmpty())
-                .toList();
         Member self = membership.get(settings.name());
         candidates.prefer(
                 self == null
                         ? List.of()
-                        : Ranking.candidates(self, usable, settings.tree().fanout(), usesZones));
+                        : Ranking.candidates(
+                                self,
+                                usable.without(excluded),
+                                settings.tree().fanout(),
+                                usesZones && membership.hasZones()));
     }
 
     private boolean isOlder(@Nullable Link link) {
