@@ -23,6 +23,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SimulatedOracle implements SimulationObserver {
 
+    /// Changes that follow each other within this time per host are delivered together, as the reports of the detector
+    /// are. The number of deliveries would otherwise grow with the square of the hosts.
+    private static final long BATCH_NANOS_PER_HOST = 25_000;
+
     private final Simulation simulation;
     private final Duration delay;
     private final BitSet down = new BitSet();
@@ -31,6 +35,9 @@ final class SimulatedOracle implements SimulationObserver {
     private final List<BitSet> separated;
 
     private final List<Set<Origin>> answers;
+
+    private long nextDelivery;
+    private boolean isDeliveryScheduled;
 
     SimulatedOracle(Simulation simulation, Duration delay) {
         this.simulation = simulation;
@@ -75,13 +82,22 @@ final class SimulatedOracle implements SimulationObserver {
         return others;
     }
 
-    /// A node reads its answer after each event, so an early alarm delivers the change.
     private void changeLater(Runnable change) {
         simulation.scheduleAfter(delay, () -> {
             change.run();
-            updateAnswers();
-            simulation.hosts().forEach(host -> host.handle(new Event.AlarmExpired()));
+            if (!isDeliveryScheduled) {
+                isDeliveryScheduled = true;
+                simulation.queue().scheduleAt(nextDelivery, this::deliver);
+            }
         });
+    }
+
+    /// A node reads its answer after each event, so an early alarm delivers it.
+    private void deliver() {
+        isDeliveryScheduled = false;
+        nextDelivery = simulation.now() + BATCH_NANOS_PER_HOST * answers.size();
+        updateAnswers();
+        simulation.hosts().forEach(host -> host.handle(new Event.AlarmExpired()));
     }
 
     private void updateAnswers() {
@@ -100,7 +116,8 @@ final class SimulatedOracle implements SimulationObserver {
         BitSet unreachable = (BitSet) hosts.clone();
         unreachable.or(down);
         Set<Origin> origins = new LinkedHashSet<>();
-        unreachable.stream().forEach(host -> origins.add(simulation.host(host).disk().origin()));
+        unreachable.stream()
+                .forEach(host -> origins.add(simulation.host(host).disk().origin()));
         origins.remove(null); // a new disk has no origin yet
         return origins;
     }
