@@ -285,11 +285,16 @@ public final class Membership implements Roster, Timed {
             activeSince.remove(before.origin());
         }
         String name = (after == null ? before : after).name();
-        if (change != 0 && activeNamed(name).size() > 1) {
+        if (change != 0 && !isOnlyAtEnd(name) && activeNamed(name).size() > 1) {
             repeatedNames.add(name);
         } else if (change != 0) {
             repeatedNames.remove(name);
         }
+    }
+
+    /// Whether at most the last member has this name. This saves a search for each entry that is loaded.
+    private boolean isOnlyAtEnd(String name) {
+        return members.size() < 2 || members.get(members.size() - 2).name().compareTo(name) < 0;
     }
 
     private List<Member> activeNamed(String name) {
