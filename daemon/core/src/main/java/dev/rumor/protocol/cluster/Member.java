@@ -3,7 +3,6 @@ package dev.rumor.protocol.cluster;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
-import java.util.Objects;
 
 /// Describes a member. Only the member itself changes this entry, and increases the version each time.
 ///
@@ -118,10 +117,25 @@ public record Member(
         return "member " + origin;
     }
 
+    /// Peers compare this value, so it must not change. A comparison of two member lists calls this for each entry.
     @Override
     public long contentHash() {
-        int rest = Objects.hash(isActive, joinedMillis, isEphemeral, addresses, software);
+        // The value of Objects.hash for these five fields, without its boxes and virtual calls.
+        int rest = 31 + Boolean.hashCode(isActive);
+        rest = 31 * rest + Long.hashCode(joinedMillis);
+        rest = 31 * rest + Boolean.hashCode(isEphemeral);
+        rest = 31 * rest + addressesHash();
+        rest = 31 * rest + software.hashCode();
         long hash = Hash.combine(Hash.combine(Hash.of(origin), version), rest);
         return details.isEmpty() ? hash : Hash.combine(hash, details.pairs().hashCode());
+    }
+
+    /// The value of [List#hashCode].
+    private int addressesHash() {
+        int hash = 1;
+        for (int k = 0; k < addresses.size(); k++) {
+            hash = 31 * hash + addresses.get(k).hashCode();
+        }
+        return hash;
     }
 }

@@ -3,9 +3,11 @@ package dev.rumor.protocol.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,16 @@ class EntryTest {
     private static void assertSame(Entry one, Entry other) {
         assertThat(one).isEqualTo(other);
         assertThat(one.contentHash()).isEqualTo(other.contentHash());
+    }
+
+    @Test
+    void theHashOfAMemberIsTheOneThatOlderReleasesCompute() {
+        for (List<String> addresses : List.of(List.<String>of(), List.of("a:1"), List.of("a:1", "b:2", "c:3"))) {
+            Member member = new Member(ORIGIN, 7, true, 1_800_000_000_000L, false, addresses, "0.5.0");
+            int rest = Objects.hash(true, 1_800_000_000_000L, false, addresses, "0.5.0");
+
+            assertThat(member.contentHash()).isEqualTo(Hash.combine(Hash.combine(Hash.of(ORIGIN), 7), rest));
+        }
     }
 
     @Test
