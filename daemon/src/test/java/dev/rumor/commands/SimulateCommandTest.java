@@ -163,6 +163,47 @@ class SimulateCommandTest {
     }
 
     @Test
+    void allOutputsStateThatTheDetectorWasNotSimulated() throws IOException {
+        Path report = directory.resolve("report.html");
+
+        assertThat(run(SMALL + " --detect-after 1500ms --report " + report)).isZero();
+
+        assertThat(out())
+                .contains("detector    not simulated, and its traffic is omitted; nodes learn of faults after 1.5 s\n")
+                .containsPattern("\nmembers +0\\.");
+        String fields = "\"detector_simulated\":false,\"detect_after_ms\":1500";
+        assertThat(Files.readString(report)).contains("--seed 7 --detect-after 1500ms\"", fields);
+        assertThat(jsonWithoutRealTime(SMALL + " --detect-after 1500ms --json")).contains(fields);
+        assertThat(jsonWithoutRealTime(SMALL + " --json")).doesNotContain("detect");
+        assertThat(run(SMALL)).isZero();
+        assertThat(out()).doesNotContain("detector");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--nodes 8 --detect-after 0",
+        "--nodes 8 --detect-after 30s",
+        "--nodes 9 --detect-after 2s --zones 3",
+        "--nodes 8 --detect-after 2s --join",
+        "--nodes 70 --detect-after 2s"
+    })
+    void withoutTheDetectorAllRecordsArriveAndTheRunIsRepeatable(String cluster) {
+        String faults = cluster + " --rate 5 --duration 8s --loss 2% --crash 25% --partition 1s..6s --json";
+
+        String first = jsonWithoutRealTime(faults);
+
+        assertThat(first).contains("\"complete\":true").doesNotContain("\"records\":0,", "\"checks\":0,");
+        assertThat(jsonWithoutRealTime(faults)).isEqualTo(first);
+    }
+
+    @Test
+    void aRolloutNeedsNoDetector() {
+        assertThat(run("--nodes 8 --duration 15s --rollout 1,50%,all --soak 2s --detect-after 2s"))
+                .isZero();
+        assertThat(out()).contains("rollout    completed after ", "staged on  8 nodes");
+    }
+
+    @Test
     void committedVersionsArePrintedOnRequest() {
         assertThat(run(SMALL + " --versions")).isZero();
         assertThat(out().lines()).anyMatch(line -> line.matches("committed version 3 on 8/8 nodes in [0-9.]+ ms"));
@@ -185,6 +226,9 @@ class SimulateCommandTest {
         --partition 20s..31s           | --partition ends after 31.0 s, but --duration is 30 s
         --no-links --nodes 66          | --no-links allows at most 65 nodes, not 66
         --no-links --join --nodes 10   | --join and --no-links cannot be combined
+        --detect-after 31s             | --detect-after: must be 0ms to 30s, not '31s'
+        --detect-after 2               | --detect-after: must be 0ms to 30s, not '2'
+        --detect-after 2s --no-links --nodes 9 | --detect-after and --no-links cannot be combined
         --json --versions              | --json and --versions cannot be combined
         --rate 100000 --duration 1m    | --rate and --duration give 6000000 records, and the limit is 1000000
         """)
