@@ -73,7 +73,6 @@ public final class SimulationProgress implements Experiment.ProgressListener {
 
     private String describe(ExperimentProgress progress, long realNanos) {
         String time = Quantity.format(progress.time());
-        double nanos = progress.time().toNanos();
         return switch (progress.phase()) {
             case FORMING ->
                 progress.startedNodes() < plan.nodes()
@@ -83,11 +82,11 @@ public final class SimulationProgress implements Experiment.ProgressListener {
             case BROADCASTING ->
                 String.format(
                         Locale.ROOT,
-                        "%.0f %% of %s simulated, %s records, %.1f times as fast as real time",
-                        100 * nanos / plan.duration().toNanos(),
+                        "%.0f %% of %s simulated, %s records, %s",
+                        100.0 * progress.time().toNanos() / plan.duration().toNanos(),
                         Quantity.format(plan.duration()),
                         Quantity.number(progress.records()),
-                        nanos / realNanos);
+                        SimulationSummary.speed(progress.time(), Duration.ofNanos(realNanos)));
             case SETTLING -> "waiting until all nodes have all records, " + time + " simulated";
         };
     }

@@ -100,15 +100,20 @@ public final class SimulationSummary {
     }
 
     private String headline() {
-        double speed = plan.duration().toNanos() / (double) Math.max(1, realTime.toNanos());
         return format(
-                "%s nodes, %s, seed %d: %s records; simulated in %s, %.1f times as fast as real time",
+                "%s nodes, %s, seed %d: %s records; simulated in %s, %s",
                 Quantity.number(plan.nodes()),
                 Quantity.format(plan.duration()),
                 plan.seed(),
                 Quantity.number(result.records()),
                 Quantity.format(realTime),
-                speed);
+                speed(plan.duration(), realTime));
+    }
+
+    /// Thousands of nodes need a second digit.
+    static String speed(Duration virtualTime, Duration realTime) {
+        double factor = virtualTime.toNanos() / (double) Math.max(1, realTime.toNanos());
+        return format(factor < 0.05 ? "%.2f" : "%.1f", factor) + " times as fast as real time";
     }
 
     private static String withoutDetector(Duration delay) {

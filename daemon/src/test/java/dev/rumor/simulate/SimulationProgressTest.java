@@ -77,6 +77,14 @@ class SimulationProgressTest {
     }
 
     @Test
+    void theSpeedOfALargeClusterIsNotRoundedToZero() {
+        assertThat(SimulationSummary.speed(Duration.ofSeconds(30), Duration.ofSeconds(750)))
+                .isEqualTo("0.04 times as fast as real time");
+        assertThat(SimulationSummary.speed(Duration.ofSeconds(30), Duration.ofSeconds(20)))
+                .isEqualTo("1.5 times as fast as real time");
+    }
+
+    @Test
     void aShortRunShowsNothing() {
         assertThat(run(plan(0, Optional.empty()), true, Duration.ofMillis(1))).isEmpty();
     }
