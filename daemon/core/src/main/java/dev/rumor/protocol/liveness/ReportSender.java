@@ -46,6 +46,7 @@ final class ReportSender {
     private final Watches watches;
     private final Verdicts verdicts;
     private final Holders holders;
+    private final RecentObservers observers;
     private final ArrayDeque<Batch> unoffered = new ArrayDeque<>();
 
     /// The time of the last [#sendRecent] on each link. A link loses no message, so one copy is enough. A slow cluster
@@ -67,6 +68,7 @@ final class ReportSender {
         this.network = network;
         this.graph = graph;
         this.watches = watches;
+        this.observers = new RecentObservers(clock, timing, graph);
         this.holders = new Holders(clock, timing, graph.vertices());
     }
 
@@ -220,10 +222,7 @@ final class ReportSender {
 
     /// Offers the recent reports that hear one of these members. The peer can have the report of the other end.
     void offerObservers(Peer peer, List<Origin> members) {
-        Set<Origin> wanted = new LinkedHashSet<>(members);
-        List<Vertex> recent = graph.changedSince(clock.now() - timing.timeout());
-        recent.removeIf(each -> !each.hearsAny(wanted));
-        offer(peer, recent);
+        offer(peer, observers.of(members));
     }
 
     /// Offers all reports. The peer answers with an offer of its other ones.

@@ -4,7 +4,6 @@ import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One origin in the [Graph]. A simulation has one for each pair of members, so each field counts.
@@ -110,20 +109,15 @@ final class Vertex {
 
     /// Whether this vertex is the second end of an edge that the other one reports.
     boolean confirms(Vertex other) {
-        return confirms(current(), other.origin);
+        return hears(other.origin);
     }
 
     static boolean confirms(@Nullable Report report, Origin other) {
         return report != null && report.phase() != Report.Phase.ENDING && report.hears(other);
     }
 
-    boolean hearsAny(Set<Origin> members) {
-        for (Contact contact : hasEnded() ? List.<Contact>of() : contacts()) {
-            if (contact.state() == Report.State.HEARD && members.contains(contact.member())) {
-                return true;
-            }
-        }
-        return false;
+    boolean hears(Origin member) {
+        return confirms(current(), member);
     }
 
     /// Whether the process has announced its stop.

@@ -22,10 +22,12 @@ class GraphTest {
             IntStream.range(0, 16).mapToObj(k -> new Origin("n" + k, k)).toList();
     private static final Origin SELF = MEMBERS.getFirst();
 
-    private static final Clock STOPPED = new Clock() {
+    private long now;
+
+    private final Clock clock = new Clock() {
         @Override
         public long now() {
-            return 0;
+            return now;
         }
 
         @Override
@@ -35,10 +37,29 @@ class GraphTest {
     };
 
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Graph graph = new Graph(SELF, STOPPED);
+    private final Graph graph = new Graph(SELF, clock);
     private final Map<Origin, Report> reports = new HashMap<>();
     private final Set<Origin> neighbours = new HashSet<>();
     private long version;
+
+    @Test
+    void theObserversOfASuspectAreThoseOfASearchFromScratch() {
+        Timing timing = new Timing(20);
+        RecentObservers observers = new RecentObservers(clock, timing, graph);
+        int found = 0;
+        for (int round = 0; round < 5_000; round++) {
+            now += random.nextInt(2);
+            changeAtRandom();
+            graph.update();
+            Origin suspect = MEMBERS.get(random.nextInt(MEMBERS.size()));
+            List<Vertex> expected = graph.changedSince(now - timing.timeout());
+            expected.removeIf(each -> !each.hears(suspect));
+            found += expected.size();
+
+            assertThat(observers.of(List.of(suspect))).containsExactlyInAnyOrderElementsOf(expected);
+        }
+        assertThat(found).isPositive();
+    }
 
     @Test
     void randomChangesGiveTheSameResultAsASearchFromScratch() {
