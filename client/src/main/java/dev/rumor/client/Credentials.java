@@ -23,7 +23,14 @@ public final class Credentials {
     /// @param tokens the client uses the first token that trusts the node
     /// @param certificate null if the client has tokens
     /// @param trust null if the client has tokens
-    record Loaded(List<Token> tokens, CertifiedKey certificate, Token.Trust trust) {}
+    record Loaded(List<Token> tokens, CertifiedKey certificate, Token.Trust trust) {
+
+        boolean trustsAuthority() {
+            return certificate != null
+                    || tokens.stream()
+                            .anyMatch(each -> !each.trust().authorities().isEmpty());
+        }
+    }
 
     private interface Source {
         Loaded load() throws IOException;

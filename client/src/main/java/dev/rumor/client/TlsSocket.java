@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -65,7 +66,7 @@ final class TlsSocket {
         String host = socket.getInetAddress().getHostAddress();
         SSLSocket encrypted = (SSLSocket)
                 context(loaded.certificate()).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
-        encrypted.setEnabledProtocols(PROTOCOLS);
+        configure(encrypted, loaded);
         try {
             encrypted.startHandshake();
         } catch (SSLException | SocketException e) {
@@ -84,6 +85,15 @@ final class TlsSocket {
             throw new IOException("it closed the connection during the handshake", e);
         }
         return encrypted;
+    }
+
+    private static void configure(SSLSocket socket, Credentials.Loaded credentials) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(PROTOCOLS);
+        if (!credentials.trustsAuthority()) {
+            TlsAlgorithms.avoidP256(parameters);
+        }
+        socket.setSSLParameters(parameters);
     }
 
     private static void authenticate(SSLSocket socket, Credentials.Loaded credentials)

@@ -52,6 +52,17 @@ public final class Handshake {
         }
     }
 
+    /// The signatures of TLS 1.3. In the order of the JDK, a node with a secret would choose its slow key of P-256.
+    ///
+    /// Ed448 must follow ECDSA. If a security policy forbids Ed25519, the JDK of the node would otherwise choose
+    /// its key of Ed25519 for Ed448, and fail.
+    public static String[] ed25519First() {
+        return """
+            ed25519 ecdsa_secp256r1_sha256 ecdsa_secp384r1_sha384 ecdsa_secp521r1_sha512 ed448 \
+            rsa_pss_rsae_sha256 rsa_pss_rsae_sha384 rsa_pss_rsae_sha512 rsa_pss_pss_sha256 rsa_pss_pss_sha384 \
+            rsa_pss_pss_sha512 rsa_pkcs1_sha256 rsa_pkcs1_sha384 rsa_pkcs1_sha512""".split(" ");
+    }
+
     /// The first message.
     public static byte[] greeting(byte role) {
         return ByteBuffer.allocate(1 + Encoding.KEY_BYTES)

@@ -24,12 +24,6 @@ final class TlsContext extends SslContext {
 
     private static final List<String> CIPHER_SUITES = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
 
-    /// The signatures of TLS 1.3. In the order of the JDK, a peer would choose its slow key for clients.
-    private static final String[] ED25519_FIRST = """
-            ed25519 ed448 ecdsa_secp256r1_sha256 ecdsa_secp384r1_sha384 ecdsa_secp521r1_sha512
-            rsa_pss_rsae_sha256 rsa_pss_rsae_sha384 rsa_pss_rsae_sha512 rsa_pss_pss_sha256 rsa_pss_pss_sha384
-            rsa_pss_pss_sha512 rsa_pkcs1_sha256 rsa_pkcs1_sha384 rsa_pkcs1_sha512""".split("\\s");
-
     /// Strangers can fill the cache, and a session can contain 32 KiB of certificates.
     private static final int MAX_SESSIONS = 64;
 
@@ -96,7 +90,7 @@ final class TlsContext extends SslContext {
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setNamedGroups(new String[] {"x25519"});
             if (prefersEd25519) {
-                parameters.setSignatureSchemes(ED25519_FIRST);
+                parameters.setSignatureSchemes(Handshake.ed25519First());
             }
             engine.setSSLParameters(parameters);
         }

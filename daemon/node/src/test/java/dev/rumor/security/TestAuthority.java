@@ -7,11 +7,13 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -19,17 +21,49 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// Issues certificates for tests.
 public final class TestAuthority {
 
+    private final String algorithm;
     private final CertifiedKey root;
 
     public TestAuthority() throws IOException {
+        algorithm = "EC";
         root = SelfSigned.generate(List.of());
+    }
+
+    /// @param algorithm of all keys: `RSA`, `EC` or `Ed25519`
+    public TestAuthority(String algorithm) throws Exception {
+        this.algorithm = algorithm;
+        KeyPair keys = generateKeys();
+        X500Name name = new X500Name("CN=authority");
+        Date end = Date.from(Instant.now().plus(Duration.ofDays(365)));
+        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(Instant.EPOCH), end, name, keys.getPublic())
+                .build(signer(keys.getPrivate()));
+        root = new CertifiedKey(
+                keys.getPrivate(), List.of(new JcaX509CertificateConverter().getCertificate(certificate)));
+    }
+
+    private KeyPair generateKeys() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        if (algorithm.equals("EC")) {
+            generator.initialize(256);
+        }
+        return generator.generateKeyPair();
+    }
+
+    private ContentSigner signer(PrivateKey key) throws Exception {
+        String signature =
+                Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA").getOrDefault(algorithm, algorithm);
+        return new JcaContentSignerBuilder(signature).build(key);
     }
 
     /// Unlike nodes, the TLS client of Java requires the mark of an authority.
@@ -46,10 +80,7 @@ public final class TestAuthority {
     }
 
     private String sign(X509v3CertificateBuilder builder) throws Exception {
-        return SelfSigned.pem(
-                "CERTIFICATE",
-                builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
-                        .getEncoded());
+        return SelfSigned.pem("CERTIFICATE", builder.build(signer(root.key())).getEncoded());
     }
 
     String pem() {
@@ -59,7 +90,7 @@ public final class TestAuthority {
     /// Writes a key and its certificate to one file.
     ///
     /// @param owner for example `default/node/n1`
-    Path issue(Path file, String owner) throws Exception {
+    public Path issue(Path file, String owner) throws Exception {
         return issue(file, owner, Instant.now().plus(Duration.ofDays(90)));
     }
 
@@ -74,9 +105,7 @@ public final class TestAuthority {
     }
 
     private Path issue(Path file, GeneralName name, Instant end, KeyPurposeId... usages) throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(256);
-        KeyPair keys = generator.generateKeyPair();
+        KeyPair keys = generateKeys();
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                         root.chain().getFirst(),
                         BigInteger.ONE,
