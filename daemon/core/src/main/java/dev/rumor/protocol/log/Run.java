@@ -30,6 +30,7 @@ public final class Run {
     private final int size;
     private final Position end;
     private final byte[] signature;
+    private final byte[] digest;
 
     /// @param previous end of the previous run of this origin
     /// @param first number of the first record; there can be unused numbers between `previous` and `first`
@@ -62,10 +63,12 @@ public final class Run {
         this.size = bytes.length;
         this.end = new Position(first + lengths.length - 1, hash);
         this.signature = new byte[0];
+        this.digest = null;
     }
 
-    private Run(Origin origin, Run run, Position end, byte[] signature) {
+    private Run(Origin origin, Run run, Position end, byte[] signature, byte[] digest) {
         this.signature = signature;
+        this.digest = digest;
         this.origin = origin;
         this.previous = run.previous;
         this.first = run.first;
@@ -78,15 +81,30 @@ public final class Run {
 
     /// The same records in the log of another origin, see [dev.rumor.protocol.cluster.Branch].
     public Run withOrigin(Origin other) {
-        return new Run(other, this, end, signature);
+        return new Run(other, this, end, signature, digest);
     }
 
     public Run withSignature(byte[] newSignature) {
-        return new Run(origin, this, end, newSignature);
+        return new Run(origin, this, end, newSignature, digest);
     }
 
     public Run withHash(long hash) {
-        return new Run(origin, this, new Position(end.number(), hash), signature);
+        return new Run(origin, this, new Position(end.number(), hash), signature, digest);
+    }
+
+    /// @param computed by this host from this run, and never read from a peer or a disk
+    public Run withDigest(byte[] computed) {
+        return new Run(origin, this, end, signature, computed);
+    }
+
+    public Run withoutDigest() {
+        return digest == null ? this : withDigest(null);
+    }
+
+    /// Saves the host a second pass over the records; null if the host has not kept it. It remains valid in each copy
+    /// of this run, because it covers neither the origin, nor the signature, nor the hash of the end.
+    public byte[] keptDigest() {
+        return digest;
     }
 
     /// The signature of the origin, for the hosts. Without security, it is a checksum, or empty.

@@ -38,10 +38,10 @@ final class LogIndex {
 
     // --- changes
 
-    /// Adds a run, and keeps it in memory.
+    /// Adds a run, and keeps it in memory. Its signature was made or verified before, so its digest would waste memory.
     void add(Run run, long location) {
         getOrCreate(run.origin()).add(run, location);
-        memory.computeIfAbsent(run.end(), any -> new ArrayList<>(1)).add(run);
+        memory.computeIfAbsent(run.end(), any -> new ArrayList<>(1)).add(run.withoutDigest());
     }
 
     void removeFromMemory(Run run) {

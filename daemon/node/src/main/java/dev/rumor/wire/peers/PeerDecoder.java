@@ -269,7 +269,7 @@ final class PeerDecoder {
 
     static Run run(Origin origin, ByteBuffer block) throws MalformedException {
         checkRange("the size of a run", block.remaining(), 0, MAX_RUN_BYTES);
-        Run run = RunCodec.decodeBlock(origin, block);
+        Run run = RunCodec.withDigestIfSigned(RunCodec.decodeBlock(origin, block));
         if (!RunCodec.isIntact(run)) {
             throw new MalformedException("the run " + run + " has a wrong hash");
         }

@@ -56,9 +56,9 @@ public final class RunCodec {
                 offset += record.length;
             }
         }
-        long hash =
-                hash(digest(own.previous().hash(), own.first(), own.clock(), count, index -> lengths[index], bytes));
-        return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash);
+        byte[] digest = digest(own.previous().hash(), own.first(), own.clock(), count, index -> lengths[index], bytes);
+        return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash(digest))
+                .withDigest(digest);
     }
 
     /// Whether the running hash of the run is correct. Only the signature covers a seal.
@@ -94,7 +94,14 @@ public final class RunCodec {
 
     /// The SHA-256 digest from which the running hash of this run is taken.
     public static byte[] digest(Run run) {
-        return digest(run.previous().hash(), run.first(), run.clock(), run.count(), run::length, run.bytes());
+        return run.keptDigest() != null
+                ? run.keptDigest()
+                : digest(run.previous().hash(), run.first(), run.clock(), run.count(), run::length, run.bytes());
+    }
+
+    /// Hashes a signed run once, for the checks of its running hash and of its signature.
+    public static Run withDigestIfSigned(Run run) {
+        return run.signature().length == SIGNATURE_BYTES ? run.withDigest(digest(run)) : run;
     }
 
     /// The running hash without a seal.

@@ -50,6 +50,12 @@ class MemoryStoreTest {
     }
 
     @Test
+    void aStoredRunKeepsNoDigest() {
+        store.append(run(A, 1, 3).withDigest(new byte[32]));
+        assertThat(read(A, 0, 3, 10_000).getFirst().keptDigest()).isNull();
+    }
+
+    @Test
     void expiredRunsAreRemovedFromASmallLog() {
         List.of(run(A, 1, 3), run(B, 1, 3), run(B, 4, 6)).forEach(store::append);
         store.trim(List.of(new Removable(A, 3), new Removable(B, 5, true)), 1 << 20, 0);
