@@ -3,6 +3,8 @@ package dev.rumor.commands;
 import dev.rumor.bench.KeyServer;
 import dev.rumor.bench.LoadConnection;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.daemon.DaemonRun;
 import dev.rumor.daemon.IdleHeap;
@@ -10,6 +12,7 @@ import dev.rumor.daemon.NodeLifecycle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +21,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Does what daemons do in their first seconds, for the start-up cache: they form a cluster, and serve keys over HTTP.
+/// Does what daemons do in their first seconds, for the start-up cache: they form a cluster with a secret, and serve
+/// keys over HTTP.
 ///
 /// The JVM keeps the whole cache in memory, so it contains no classes that few daemons need.
 @NullMarked
@@ -34,14 +38,11 @@ final class ClusterWarmUp {
 
     static void run(Path directory) throws IOException, InterruptedException {
         List<DaemonNode> nodes = new ArrayList<>();
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
         try {
             List<KeyServer> servers = new ArrayList<>();
             while (nodes.size() < DAEMONS) {
-                DaemonNode node = start(directory, nodes);
-                servers.add(KeyServer.withRoutesOfRumor(
-                        node.rumor().name(),
-                        ProcessHandle.current(),
-                        node.httpAddress().orElseThrow()));
+                servers.add(keyServer(start(directory, secret, nodes)));
                 exchangeKeys(servers);
             }
             Thread.sleep(DETECTOR_START);
@@ -51,7 +52,8 @@ final class ClusterWarmUp {
         }
     }
 
-    private static DaemonNode start(Path directory, List<DaemonNode> nodes) throws IOException, InterruptedException {
+    private static DaemonNode start(Path directory, Path secret, List<DaemonNode> nodes)
+            throws IOException, InterruptedException {
         String name = "warm" + nodes.size();
         String[] arguments = Stream.concat(
                         Stream.of(
@@ -59,6 +61,7 @@ final class ClusterWarmUp {
                                 "--name=" + name,
                                 "--listen=" + ANY_PORT,
                                 "--http=" + ANY_PORT,
+                                "--secret-file=" + secret,
                                 "--data-dir=" + directory.resolve(name)),
                         nodes.stream()
                                 .limit(1)
@@ -70,6 +73,15 @@ final class ClusterWarmUp {
         nodes.add(node);
         daemon.awaitReady(node, new NodeLifecycle(List.of(node)));
         return node;
+    }
+
+    private static KeyServer keyServer(DaemonNode node) throws IOException {
+        Token token = Token.read(node.rumor().dataDir().orElseThrow().resolve(Token.LOCAL_FILE));
+        return KeyServer.withRoutesOfRumor(
+                        node.rumor().name(),
+                        ProcessHandle.current(),
+                        node.httpAddress().orElseThrow())
+                .withBearer(token.bearer());
     }
 
     /// The newest daemon copies the earlier keys, and each daemon receives a record.
