@@ -29,12 +29,18 @@ public final class Measurement {
     private final Random random = new Random(1);
     private BiConsumer<Integer, byte[]> sender;
     private long records;
+    private boolean hasWindow = true;
 
     public Measurement(BenchPlan plan, BenchCluster cluster, DeliveryChecker deliveries) {
         this.plan = plan;
         this.cluster = cluster;
         this.deliveries = deliveries;
         this.sender = cluster::broadcast;
+    }
+
+    /// Lets a flood send as long as [BenchCluster#broadcast] returns. Only for a cluster that slows down its senders.
+    public void removeWindow() {
+        hasWindow = false;
     }
 
     /// Returns when every member has received every record.
@@ -165,7 +171,11 @@ public final class Measurement {
     private void broadcastFlood(Duration duration) throws InterruptedException {
         long end = System.nanoTime() + duration.toNanos();
         while (System.nanoTime() - end < 0) {
-            fillWindow(Long.MAX_VALUE);
+            if (hasWindow) {
+                fillWindow(Long.MAX_VALUE);
+            } else {
+                broadcast((int) (records % plan.nodes()), 0);
+            }
         }
     }
 

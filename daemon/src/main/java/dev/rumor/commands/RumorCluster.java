@@ -69,7 +69,8 @@ public final class RumorCluster implements BenchCluster {
     }
 
     /// Starts nodes that share a secret.
-    static RumorCluster startSecured(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
+    public static RumorCluster startSecured(BenchPlan plan, Receiver receiver)
+            throws IOException, InterruptedException {
         return start(plan, receiver, Variant.SECURED);
     }
 

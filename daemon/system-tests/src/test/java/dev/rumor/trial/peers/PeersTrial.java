@@ -44,8 +44,8 @@ public final class PeersTrial implements Callable<Integer> {
     /// At the normal rate, the JVM would need minutes to compile the code for single records.
     private static final int WARM_UP_RATE = 1_000;
 
-    private static final Load SMALL_FLOOD =
-            new Load(LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED));
+    private static final Load SMALL_FLOOD = new Load(
+            LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED, Metric.SENT));
     private static final Load LARGE_FLOOD = new Load(LoadType.FLOOD, 1024, SMALL_FLOOD.metrics);
     private static final Load PACED = new Load(LoadType.PACED, 64, List.of(Metric.P50, Metric.P99, Metric.CPU));
 
@@ -61,7 +61,14 @@ public final class PeersTrial implements Callable<Integer> {
         NATS,
         RUMOR_DISK,
         RUMOR_FULL_LOG,
-        DISK
+        DISK,
+        RUMOR_SECRET,
+        NATS_TLS;
+
+        /// The others would drop records or fill the heap without a window.
+        boolean slowsDownSenders() {
+            return this == BASELINE_COPY || name().startsWith("RUMOR");
+        }
     }
 
     @Option(names = "--nodes", split = ",", paramLabel = "N", description = "Sizes of the clusters (5,25).")
@@ -107,6 +114,11 @@ public final class PeersTrial implements Callable<Integer> {
     @Option(names = "--log", paramLabel = "MIB", description = "Size of each log in memory (${DEFAULT-VALUE}).")
     private long logMebibytes = BenchPlan.SMALL_LOG_BYTES >> 20;
 
+    @Option(
+            names = "--no-window",
+            description = "Only the back pressure of Rumor limits a flood. Not for the other systems.")
+    private boolean hasNoWindow;
+
     @Option(names = "--nats-server", paramLabel = "FILE", description = "The program of NATS (${DEFAULT-VALUE}).")
     private Path natsServer = Path.of("/usr/sbin/nats-server");
 
@@ -118,11 +130,7 @@ public final class PeersTrial implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (peers.contains(Peer.NATS) && !Files.isExecutable(natsServer)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    natsServer + " not found; install the package nats-server, or use --nats-server");
-        }
+        selectSystems();
         if (!List.of(LoadType.FLOOD, LoadType.PACED).containsAll(loadTypes)) {
             throw new ParameterException(spec.commandLine(), "--load must be FLOOD or PACED, not " + loadTypes);
         }
@@ -132,11 +140,11 @@ public final class PeersTrial implements Callable<Integer> {
         if (floods.size() != payloads.size()) {
             throw new ParameterException(spec.commandLine(), "--payload must be 64 or 1024, not " + payloads);
         }
-        loadBaseline();
         PrintWriter out = spec.commandLine().getOut();
         out.println(MachineDescription.of(Path.of(System.getProperty("java.io.tmpdir"))));
         out.printf(
-                "%d rounds after the warm-up; floods of %d s; median, and all rounds in brackets%n", rounds, seconds);
+                "%d rounds after the warm-up; floods of %d s%s; median, and all rounds in brackets%n",
+                rounds, seconds, hasNoWindow ? " without a window" : "");
         for (int nodes : sizes) {
             rows.clear();
             // The paced load has its own rounds, because the JVM compiles the code again after a flood.
@@ -148,10 +156,22 @@ public final class PeersTrial implements Callable<Integer> {
         return 0;
     }
 
-    private void loadBaseline() throws IOException {
-        if (baselineJar == null && !spec.commandLine().getParseResult().hasMatchedOption("--systems")) {
-            peers = peers.stream().filter(each -> each != Peer.BASELINE_COPY).toList();
-        } else if (peers.contains(Peer.BASELINE_COPY)) {
+    private void selectSystems() throws IOException {
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--systems")) {
+            peers = peers.stream()
+                    .filter(each -> each != Peer.BASELINE_COPY || baselineJar != null)
+                    .filter(each -> each.slowsDownSenders() || !hasNoWindow)
+                    .toList();
+        }
+        if (hasNoWindow && !peers.stream().allMatch(Peer::slowsDownSenders)) {
+            throw new ParameterException(spec.commandLine(), "--no-window supports only Rumor, not all of " + peers);
+        }
+        if ((peers.contains(Peer.NATS) || peers.contains(Peer.NATS_TLS)) && !Files.isExecutable(natsServer)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    natsServer + " not found; install the package nats-server, or use --nats-server");
+        }
+        if (peers.contains(Peer.BASELINE_COPY)) {
             if (baselineJar == null || !Files.isRegularFile(baselineJar)) {
                 throw new ParameterException(spec.commandLine(), "BASELINE_COPY needs --baseline with a rumor.jar");
             }
@@ -194,8 +214,11 @@ public final class PeersTrial implements Callable<Integer> {
                 fillLogs(plan(peer, nodes, LARGE_FLOOD, false), cluster, deliveries);
             }
             for (Load load : loads) {
-                Map<Metric, Double> figures =
-                        new Measurement(plan(peer, nodes, load, isWarmUp), cluster, deliveries).run(load.type);
+                Measurement measurement = new Measurement(plan(peer, nodes, load, isWarmUp), cluster, deliveries);
+                if (hasNoWindow) {
+                    measurement.removeWindow();
+                }
+                Map<Metric, Double> figures = measurement.run(load.type);
                 if (!isWarmUp) {
                     load.metrics.forEach(metric -> add(peer, load, metric, figures.get(metric)));
                 }
@@ -239,12 +262,14 @@ public final class PeersTrial implements Callable<Integer> {
             throws IOException, InterruptedException {
         return switch (peer) {
             case RUMOR, RUMOR_DISK, RUMOR_FULL_LOG -> RumorCluster.start(plan, deliveries);
+            case RUMOR_SECRET -> RumorCluster.startSecured(plan, deliveries);
             case RUMOR_COPY -> RumorCluster.startCopying(plan, deliveries);
             case DISK -> throw new IllegalArgumentException("the disk is not a cluster");
             case NETTY -> NettyCluster.start(plan, deliveries);
             case JGROUPS, JGROUPS_NODELAY -> JGroupsCluster.start(plan, deliveries, peer == Peer.JGROUPS_NODELAY);
             case BASELINE_COPY -> baseline.startCopying(plan, deliveries);
-            case NATS -> new NatsCluster(natsServer, plan, deliveries);
+            case NATS -> NatsCluster.start(natsServer, plan, deliveries);
+            case NATS_TLS -> NatsCluster.startWithTls(natsServer, plan, deliveries);
         };
     }
 
@@ -267,7 +292,7 @@ public final class PeersTrial implements Callable<Integer> {
     }
 
     private static String cell(List<Double> figures) {
-        if (figures == null) {
+        if (figures == null || figures.getFirst().isNaN()) {
             return "";
         }
         double median = MedianAndRange.of(
