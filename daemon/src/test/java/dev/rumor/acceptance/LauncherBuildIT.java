@@ -148,6 +148,27 @@ class LauncherBuildIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"", "-Xmx512m", "-Xlog:gc -Xmx4G"})
+    void aDaemonStartsWithALargerHeap(String options) {
+        assertThat(javaArguments(options, "daemon")).contains("-XX:InitialHeapSize=32m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-Xmx24m",
+                "-Xmx24000k",
+                "-Xmx1g -Xms128m",
+                "-XX:MaxHeapSize=24m",
+                "-XX:MinHeapSize=128m",
+                "-XX:InitialRAMPercentage=10",
+                "@options"
+            })
+    void theInitialHeapYieldsToOptionsThatCanContradictIt(String options) {
+        assertThat(javaArguments(options, "daemon")).contains(options).doesNotContain("InitialHeapSize");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"daemon", "apply"})
     void onlyLinuxWithGlibcGetsTheOptionThatReturnsMemory(String command) throws IOException {
         script("maven/uname", "echo Linux");

@@ -60,6 +60,7 @@ class RumorImageIT {
         String home = Checkout.ROOT.toRealPath().resolve("daemon/target").toString();
         List<String> expected = JavaOptions.of("daemon").stream()
                 .filter(option -> !option.startsWith("-Drumor.launcher="))
+                .filter(option -> !option.startsWith("-XX:InitialHeapSize="))
                 .map(option -> "java-options=" + option.replace(home, "$APPDIR"))
                 .toList();
         assertThat(expected).contains("java-options=-XX:TrimNativeHeapInterval=5000");
