@@ -1,5 +1,8 @@
 package dev.rumor.trial;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Processes;
@@ -7,28 +10,42 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Runs a secured daemon with HTTP of this checkout, and one of a release at the same time.
-@Command(name = "host-cost", description = "Compare the idle memory and the time of 'rumor get' with a release.")
+@Command(name = "host-cost", description = "Compare the start, the idle memory and 'rumor get' with a release.")
 @NullMarked
 final class HostCostTrial implements Callable<Integer> {
 
     private static final int ROUNDS = 21;
+    private static final int CPU_ROUNDS = 11;
+    private static final double START_TARGET = 0.7;
+    private static final double TOKEN_TARGET = 0.75;
     private static final double MEMORY_TARGET = 0.8;
     private static final double TIME_TARGET = 0.4;
 
     /// A daemon shrinks its heap at most twice a minute.
     private static final Duration REST = Duration.ofSeconds(45);
 
+    private enum Part {
+        CPU,
+        IDLE
+    }
+
     @Option(names = "--baseline", paramLabel = "FILE", description = "The launcher of the release (${DEFAULT-VALUE}).")
     private Path baseline = Path.of("compatibility/target/releases/0.4/rumor");
+
+    @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "CPU, IDLE, or both (both).")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -37,31 +54,71 @@ final class HostCostTrial implements Callable<Integer> {
                         processes(Path.of("rumor"), scratch.path().resolve("new"));
                 Processes ofRelease = processes(baseline, scratch.path().resolve("old"))) {
             AdminFiles files = AdminFiles.create(scratch.path());
-            Host current = Host.start(ofCheckout, files, "n1", "");
-            Host earlier = Host.start(ofRelease, files, "n1", "");
             System.out.println("| | this checkout | baseline | ratio |\n|---|---|---|---|");
-            double memory = compareMemory("after the start", current, earlier);
-            current.time("set", "key", "value");
-            earlier.time("set", "key", "value");
-            double time = compareTime("`rumor get`", current, earlier, "get", "key");
-            compareMemory("after these commands", current, earlier);
-            compareTime("the same with a token file", current, earlier, "get", "key", "--token-file=" + files.token());
-            Host.start(ofCheckout, files, "n2", current.daemon().address().toString());
-            Host.start(ofRelease, files, "n2", earlier.daemon().address().toString());
-            compareMemory("with a second member", current, earlier);
-            System.out.printf("%ntargets of the first two rows: %.2f and %.2f%n", MEMORY_TARGET, TIME_TARGET);
-            return memory <= MEMORY_TARGET && time <= TIME_TARGET ? 0 : 1;
+            boolean meetsCpu = !parts.contains(Part.CPU) || compareCpu(ofCheckout, ofRelease, files);
+            boolean meetsIdle = !parts.contains(Part.IDLE) || compareIdle(ofCheckout, ofRelease, files);
+            System.out.printf(
+                    "%ntargets of the CPU rows, beside 0.5: %.2f and %.2f; of the first two idle rows, beside 0.4:"
+                            + " %.2f and %.2f%n",
+                    START_TARGET, TOKEN_TARGET, MEMORY_TARGET, TIME_TARGET);
+            return meetsCpu && meetsIdle ? 0 : 1;
         }
     }
 
+    private static boolean compareCpu(Processes ofCheckout, Processes ofRelease, AdminFiles files)
+            throws IOException, InterruptedException {
+        double start = compare(
+                "two daemons start: CPU time", CPU_ROUNDS, ofCheckout, ofRelease, each -> CpuCost.ofStart(each, files));
+        try (ofCheckout;
+                ofRelease) {
+            Host current = Host.start(ofCheckout, files, "cpu", "");
+            Host earlier = Host.start(ofRelease, files, "cpu", "");
+            current.time(current.overTls(files, "set", "key", "value"));
+            earlier.time(earlier.overTls(files, "set", "key", "value"));
+            Cost<Host> get = each -> CpuCost.ofCommand(each.processes(), each.overTls(files, "get", "key"));
+            double token = compare("`rumor get` with a token file: CPU time", CPU_ROUNDS, current, earlier, get);
+            return start <= START_TARGET && token <= TOKEN_TARGET;
+        }
+    }
+
+    private static boolean compareIdle(Processes ofCheckout, Processes ofRelease, AdminFiles files)
+            throws IOException, InterruptedException {
+        Host current = Host.start(ofCheckout, files, "n1", "");
+        Host earlier = Host.start(ofRelease, files, "n1", "");
+        double memory = compareMemory("after the start", current, earlier);
+        current.time("set", "key", "value");
+        earlier.time("set", "key", "value");
+        double time = compare("`rumor get`", ROUNDS, current, earlier, each -> each.time("get", "key"));
+        compareMemory("after these commands", current, earlier);
+        String token = "--token-file=" + files.token();
+        compare("the same with a token file", ROUNDS, current, earlier, each -> each.time("get", "key", token));
+        Host.start(ofCheckout, files, "n2", current.daemon().address().toString());
+        Host.start(ofRelease, files, "n2", earlier.daemon().address().toString());
+        compareMemory("with a second member", current, earlier);
+        return memory <= MEMORY_TARGET && time <= TIME_TARGET;
+    }
+
     private static Processes processes(Path launcher, Path directory) throws IOException {
-        List<String> rumor = List.of(
-                "env",
-                "RUMOR_DATA_DIR=" + directory.resolve("n1"),
-                launcher.toAbsolutePath().toString());
-        Processes processes = new Processes(rumor, Files.createDirectory(directory));
+        Files.createDirectory(directory);
+        Path installed = install(launcher.toAbsolutePath(), directory.resolve("program"));
+        List<String> rumor = List.of("env", "RUMOR_DATA_DIR=" + directory.resolve("n1"), installed.toString());
+        Processes processes = new Processes(rumor, directory);
         Runtime.getRuntime().addShutdownHook(new Thread(processes::close));
         return processes;
+    }
+
+    /// Gives a checkout the layout of a release. Otherwise, each command would first search for changed sources.
+    private static Path install(Path launcher, Path directory) throws IOException {
+        if (!Files.exists(launcher.resolveSibling("pom.xml"))) {
+            return launcher;
+        }
+        Files.createDirectory(directory);
+        try (Stream<Path> built = Files.list(launcher.resolveSibling("daemon/target"))) {
+            for (Path each : built.toList()) {
+                Files.createSymbolicLink(directory.resolve(each.getFileName()), each);
+            }
+        }
+        return Files.copy(launcher, directory.resolve("rumor"), REPLACE_EXISTING, COPY_ATTRIBUTES);
     }
 
     private static double compareMemory(String when, Host current, Host earlier)
@@ -74,19 +131,23 @@ final class HostCostTrial implements Callable<Integer> {
     }
 
     /// The programs take turns, so that a change in the speed of the machine affects both.
-    private static double compareTime(String row, Host current, Host earlier, String... command)
+    private static <T> double compare(String row, int rounds, T current, T earlier, Cost<T> cost)
             throws IOException, InterruptedException {
-        double[] ofCurrent = new double[ROUNDS];
-        double[] ofEarlier = new double[ROUNDS];
-        for (int k = 0; k < ROUNDS; k++) {
-            ofCurrent[k] = current.time(command);
-            ofEarlier[k] = earlier.time(command);
+        double[] ofCurrent = new double[rounds];
+        double[] ofEarlier = new double[rounds];
+        for (int k = 0; k < rounds; k++) {
+            ofCurrent[k] = cost.millis(current);
+            ofEarlier[k] = cost.millis(earlier);
         }
         MedianAndRange now = MedianAndRange.of(ofCurrent);
         MedianAndRange before = MedianAndRange.of(ofEarlier);
         double ratio = now.median() / before.median();
         System.out.printf("| %s, ms | %s | %s | %.2f |%n", row, now.text("%.0f"), before.text("%.0f"), ratio);
         return ratio;
+    }
+
+    private interface Cost<T> {
+        double millis(T build) throws IOException, InterruptedException;
     }
 
     private record Host(Processes processes, Processes.Daemon daemon) {
@@ -103,6 +164,13 @@ final class HostCostTrial implements Callable<Integer> {
             long start = System.nanoTime();
             processes.run(processes.rumor(), command);
             return (System.nanoTime() - start) / 1e6;
+        }
+
+        String[] overTls(AdminFiles files, String... command) {
+            return Stream.concat(
+                            Stream.of(command),
+                            Stream.of("--node=" + daemon.address(), "--token-file=" + files.token()))
+                    .toArray(String[]::new);
         }
 
         double residentMebibytes() throws IOException {
