@@ -23,6 +23,8 @@ public final class DeliveryChecker implements BenchCluster.Receiver {
 
     private final long[] sent;
     private final Inbox[] inboxes;
+    private final AtomicLong skipped = new AtomicLong();
+    private volatile boolean allowsGaps;
     private volatile String problem;
 
     private static final class Inbox {
@@ -41,6 +43,16 @@ public final class DeliveryChecker implements BenchCluster.Receiver {
     public DeliveryChecker(int members) {
         sent = new long[members];
         inboxes = Stream.generate(() -> new Inbox(members)).limit(members).toArray(Inbox[]::new);
+    }
+
+    /// Counts skipped records instead of failing. Duplicates and a wrong order still fail.
+    void allowGaps() {
+        allowsGaps = true;
+    }
+
+    /// The percentage of all deliveries that members or their subscribers have skipped.
+    public double skippedPercent() {
+        return 100.0 * skipped.get() / (Arrays.stream(sent).sum() * inboxes.length);
     }
 
     /// The next record of this member.
@@ -63,7 +75,9 @@ public final class DeliveryChecker implements BenchCluster.Receiver {
         long number = id & (1L << NUMBER_BITS) - 1;
         Inbox inbox = inboxes[member];
         long expected = inbox.last[origin] + 1;
-        if (number != expected) {
+        if (number > expected && allowsGaps) {
+            skipped.addAndGet(number - expected);
+        } else if (number != expected) {
             failed(
                     number < expected
                             ? name(member) + " received record " + number + " of " + name(origin) + " twice"
@@ -103,7 +117,7 @@ public final class DeliveryChecker implements BenchCluster.Receiver {
     /// The number of deliveries that are still missing.
     long outstanding() {
         long own = Arrays.stream(inboxes).mapToLong(each -> each.own.get()).sum();
-        return Arrays.stream(sent).sum() * inboxes.length - own - fromOthers();
+        return Arrays.stream(sent).sum() * inboxes.length - own - fromOthers() - skipped.get();
     }
 
     /// Names one record that has not arrived. Call this only when no more records arrive.

@@ -39,8 +39,10 @@ public final class Measurement {
     }
 
     /// Lets a flood send as long as [BenchCluster#broadcast] returns. Only for a cluster that slows down its senders.
+    /// Gaps are then allowed, because a full log drops the records that only a slow minority or subscriber lacks.
     public void removeWindow() {
         hasWindow = false;
+        deliveries.allowGaps();
     }
 
     /// Returns when every member has received every record.

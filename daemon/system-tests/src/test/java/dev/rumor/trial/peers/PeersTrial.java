@@ -222,6 +222,9 @@ public final class PeersTrial implements Callable<Integer> {
                 if (!isWarmUp) {
                     load.metrics.forEach(metric -> add(peer, load, metric, figures.get(metric)));
                 }
+                if (!isWarmUp && hasNoWindow) {
+                    add(peer, load, "skipped since the start, %", deliveries.skippedPercent());
+                }
             }
         }
     }
@@ -274,9 +277,13 @@ public final class PeersTrial implements Callable<Integer> {
     }
 
     private void add(Peer peer, Load load, Metric metric, double figure) {
-        rows.computeIfAbsent(load.type.key() + " " + load.payload + " B: " + metric.label, any -> new LinkedHashMap<>())
+        add(peer, load, metric.label, figure / metric.divisor);
+    }
+
+    private void add(Peer peer, Load load, String label, double figure) {
+        rows.computeIfAbsent(load.type.key() + " " + load.payload + " B: " + label, any -> new LinkedHashMap<>())
                 .computeIfAbsent(peer, any -> new ArrayList<>())
-                .add(figure / metric.divisor);
+                .add(figure);
     }
 
     private void print(int nodes, PrintWriter out) {
