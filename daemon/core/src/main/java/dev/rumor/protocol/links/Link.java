@@ -5,8 +5,6 @@ import dev.rumor.protocol.liveness.Peer;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hello;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /// A connection to another node, or to another member of a host without connections.
@@ -122,18 +120,6 @@ public final class Link implements Peer, Context.Recipient {
     @Override
     public boolean isTreeEdge() {
         return route.isTreeEdge();
-    }
-
-    @Override
-    public boolean delivers(Origin origin) {
-        List<Origin> subscribed = route.subscription();
-        return subscribed == null ? isTo(origin) : subscribed.contains(origin);
-    }
-
-    @Override
-    public boolean takes(Origin origin, boolean isOwn) {
-        Set<Origin> subscribed = route.peerSubscription();
-        return subscribed == null ? isOwn : subscribed.contains(origin);
     }
 
     // --- identity

@@ -295,7 +295,7 @@ public final class FailureDetector implements Reachability {
     public void stop(Report.Phase last) {
         phase = last;
         publish();
-        sender.sendLast();
+        sender.sendLast(self);
         wake();
     }
 

@@ -19,8 +19,7 @@ public interface Network {
 
     Collection<? extends Peer> peers();
 
-    /// Whether reports follow the routes of the records, and offers repair the losses. The cluster version allows this
-    /// from 0.5 on in a tree, and from 0.6 on in a mesh.
+    /// Whether the cluster forms a tree, and all members understand offers.
     boolean usesOffers();
 
     /// The parent and the children of this node.

@@ -19,16 +19,4 @@ public interface Peer {
     default boolean isTreeEdge() {
         return false;
     }
-
-    /// In a mesh: whether the records of this origin arrive on this link.
-    default boolean delivers(Origin origin) {
-        return origin.equals(origin());
-    }
-
-    /// In a mesh: whether the records of this origin leave on this link.
-    ///
-    /// @param isOwn whether it is the origin of this node
-    default boolean takes(Origin origin, boolean isOwn) {
-        return isOwn;
-    }
 }

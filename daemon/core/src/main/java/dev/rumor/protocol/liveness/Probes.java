@@ -12,9 +12,9 @@ import java.util.Map;
 /// A link that answers becomes a bridge only one step later. The usual watches have often returned by then, and
 /// many bridges would cause many reports.
 ///
-/// A member that starts gets many links before the reports of its neighbours arrive, and each peer would become a
-/// bridge. A new link is therefore tried only after the time for which a neighbour may be silent, unless a verdict
-/// depends on it.
+/// A member that starts gets many links before the reports of its neighbours arrive, and each of them would become a
+/// bridge. So unless a verdict depends on a new link, only the side without a majority tries it, and only when its
+/// links have stopped coming. One of the two sides never has a majority.
 final class Probes {
 
     /// One bridge usually leads to all members. Slow answers must not cause more of them.
@@ -69,6 +69,8 @@ final class Probes {
         probes = new LinkedHashMap<>();
         List<Peer> untried = new ArrayList<>();
         long bridges = watches.openBridges();
+        long lastLinkAt =
+                network.peers().stream().mapToLong(Peer::connectedAt).max().orElse(0);
         nextStep = Timing.NEVER;
         for (Peer peer : network.peers()) {
             if (graph.isReachable(peer.origin())) {
@@ -76,7 +78,7 @@ final class Probes {
             }
             nextStep = clock.now() + timing.step() / 2; // also for a watch, which can end before it goes up
             Watch watch = watches.get(peer.origin());
-            if (watch != null && watch.isWanted() || awaitsReports(peer)) {
+            if (watch != null && watch.isWanted() || awaitsReports(peer, lastLinkAt)) {
                 continue;
             }
             Probe probe = before.get(peer);
@@ -93,9 +95,11 @@ final class Probes {
         network.send(untried, new Message.Ping(0));
     }
 
-    private boolean awaitsReports(Peer peer) {
-        return clock.now() < peer.connectedAt() + new Timing(overload.timeout()).silence()
-                && verdicts.canWaitFor(peer.origin(), timing.suspicion());
+    private boolean awaitsReports(Peer peer, long lastLinkAt) {
+        long end = watches.isInMajority()
+                ? peer.connectedAt() + timing.restart()
+                : lastLinkAt + new Timing(overload.timeout()).silence();
+        return clock.now() < end && verdicts.canWaitFor(peer.origin(), timing.suspicion());
     }
 
     long alarm() {

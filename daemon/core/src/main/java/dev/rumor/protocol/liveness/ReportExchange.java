@@ -141,7 +141,7 @@ final class ReportExchange {
         for (Report report : reports) {
             Vertex vertex = graph.vertices().get(report.origin());
             if (vertex != null && vertex.report != null && vertex.report.version() == report.version()) {
-                vertex.noteSender(network.connectsToAll() ? peer.delivers(report.origin()) : peer.isTreeEdge());
+                vertex.noteSender(peer);
                 held.add(vertex);
             }
         }

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Passes reports on. They travel on the routes of the records, so each member and each zone gets one copy.
+/// Passes reports on. They travel along the tree of the records, so each member and each zone gets one copy.
 ///
-/// A route can be broken just when the reports matter. A little later, the node therefore offers their ids on its
+/// The tree can be broken just when the reports matter. A little later, the node therefore offers their ids on its
 /// watches, and a peer requests those that it lacks (Leitão et al., "Epidemic Broadcast Trees", 2007). A node without
-/// links in the tree uses its watches instead, like the temporary flooding of RFC 9667. All nodes do this while the
-/// cluster version allows [no offers][Network#usesOffers].
+/// links in the tree uses its watches instead, like the temporary flooding of RFC 9667. A mesh has so few members that
+/// it always does this, without any offers. They would save bytes there, but cost more messages and more time.
 ///
 /// A peer that is not [ready][#isReady] gets the reports when its watch goes up, or through [HashComparison].
 final class ReportSender {
@@ -38,7 +38,6 @@ final class ReportSender {
 
     private record Batch(long offerAt, List<Vertex> news) {}
 
-    private final Origin self;
     private final Clock clock;
     private final Timing timing;
     private final Network network;
@@ -60,7 +59,6 @@ final class ReportSender {
 
     ReportSender(
             Origin self, Clock clock, Timing timing, Network network, Graph graph, Watches watches, Verdicts verdicts) {
-        this.self = self;
         this.verdicts = verdicts;
         this.phase = Hash.of(self) >> 1;
         this.clock = clock;
@@ -87,37 +85,12 @@ final class ReportSender {
     void forward(Graph.Changes changes, long batchNanos) {
         List<Vertex> news = changes.news();
         if (network.usesOffers()) {
-            if (network.connectsToAll()) {
-                forwardInMesh(news);
-            } else {
-                forwardInTree(changes);
-            }
+            forwardInTree(changes);
             scheduleOffer(changes, batchNanos);
         } else {
             push(watches.peers(), news);
         }
         news.forEach(Vertex::noteForwarded);
-    }
-
-    /// The last report of a process has to arrive before its neighbours report that they have lost it, or the member
-    /// would count as crashed. So it travels on all links of its neighbours, and on all watches.
-    private void forwardInMesh(List<Vertex> news) {
-        Map<List<Vertex>, List<Peer>> receivers = new LinkedHashMap<>();
-        for (Peer peer : network.peers()) {
-            List<Vertex> due = new ArrayList<>();
-            for (Vertex vertex : news) {
-                boolean isOwn = vertex.origin.equals(self);
-                if (vertex.isLast()
-                        ? isOwn || watches.get(vertex.origin) != null || watches.get(peer.origin()) != null
-                        : vertex.isFresh && peer.takes(vertex.origin, isOwn)) {
-                    due.add(vertex);
-                }
-            }
-            if (!due.isEmpty()) {
-                receivers.computeIfAbsent(due, _ -> new ArrayList<>()).add(peer);
-            }
-        }
-        receivers.forEach((due, peers) -> push(peers, due));
     }
 
     /// Many reports are only offered if they would probably be wasted: a silent link can lead across a partition, and
@@ -199,7 +172,7 @@ final class ReportSender {
     }
 
     /// The links close next, so no peer could request the last report of this node.
-    void sendLast() {
+    void sendLast(Origin self) {
         push(watches.peers(), List.of(graph.vertices().getOrCreate(self)));
     }
 

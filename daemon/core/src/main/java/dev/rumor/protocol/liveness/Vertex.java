@@ -34,8 +34,8 @@ final class Vertex {
     /// See [Holders].
     private long holders;
 
-    /// Whether the report is new, and has come from this node or on the route of its records. Otherwise, the next
-    /// peers on this route may have it already.
+    /// Whether the report is new, and has come from this node or along the tree. Otherwise, the peers in the tree may
+    /// have it already.
     boolean isFresh;
 
     Vertex(Origin origin) {
@@ -71,9 +71,9 @@ final class Vertex {
         }
     }
 
-    /// Only the first sender of a report decides whether it has come on its route.
-    void noteSender(boolean isRoute) {
-        isFresh &= isRoute || holders != 0;
+    /// Only the first sender of a report decides whether it has come along the tree.
+    void noteSender(Peer peer) {
+        isFresh &= peer.isTreeEdge() || holders != 0;
     }
 
     void noteForwarded() {
@@ -118,12 +118,6 @@ final class Vertex {
 
     boolean hears(Origin member) {
         return confirms(current(), member);
-    }
-
-    /// Whether the process has announced its stop.
-    boolean isLast() {
-        Report current = current();
-        return hasEnded() || current != null && current.phase() == Report.Phase.RESTARTING;
     }
 
     boolean hasEnded() {

@@ -134,7 +134,7 @@ final class Watches {
         }
     }
 
-    private boolean isInMajority() {
+    boolean isInMajority() {
         return 2 * graph.reachable() > roster.memberCount();
     }
 

@@ -7,11 +7,9 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Timed;
-import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
@@ -585,15 +583,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
         List<Entry> unsent = membership.takeUnsent();
         if (!unsent.isEmpty()) {
-            // All peers need a branch before the records that belong to it. A leaving member waits until all peers
-            // know its removal.
-            boolean isForAll = unsent.stream().anyMatch(each -> each instanceof Branch || each instanceof Removal);
-            // The entry that moves this node in the tree cannot use the new route, because no other member knows it
-            // yet.
             boolean hasMoved = isBehind != presence.details().has(Details.BEHIND);
             isBehind = presence.details().has(Details.BEHIND);
-            List<Link> receivers = isForAll || hasMoved ? List.copyOf(links.all()) : routes.memberLinks();
-            entries.forward(unsent, receivers);
+            entries.forward(unsent, hasMoved);
             departures.entriesSent();
         }
     }

@@ -37,7 +37,7 @@ record DetectorNetwork(
 
     @Override
     public boolean usesOffers() {
-        return routes.isForwarding() ? paths.allowsOffers() : paths.allowsAllOffers();
+        return routes.isForwarding() && paths.allowsOffers();
     }
 
     @Override

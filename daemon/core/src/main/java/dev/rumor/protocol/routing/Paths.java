@@ -68,8 +68,8 @@ public final class Paths {
         return !versions.current().isBefore(ClusterVersion.V0_5);
     }
 
-    /// Whether all members understand offers of entries, and expect offers of reports in a mesh.
-    public boolean allowsAllOffers() {
+    /// Whether all members understand offers of entries.
+    public boolean allowsEntryOffers() {
         return !versions.current().isBefore(ClusterVersion.V0_6);
     }
 

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Timed;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
 import dev.rumor.protocol.links.Verifier;
@@ -21,9 +22,12 @@ import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /// Keeps the member lists of this node and its peers equal.
@@ -47,6 +51,7 @@ public final class EntryExchange implements Timed {
     private final Context context;
     private final Settings settings;
     private final Membership membership;
+    private final Links links;
     private final Routing routes;
     private final Paths paths;
     private final OfferedEntries offered;
@@ -60,6 +65,7 @@ public final class EntryExchange implements Timed {
         this.context = context;
         this.settings = settings;
         this.membership = membership;
+        this.links = links;
         this.routes = routes;
         this.paths = paths;
         this.offered = new OfferedEntries(context, membership, links, paths);
@@ -115,32 +121,44 @@ public final class EntryExchange implements Timed {
 
     // --- changes
 
-    /// Sends the entries that [Membership#takeUnsent] has returned. No member returns on the link on which it has
-    /// arrived. A removal does, because its sender counts the members that confirm it.
-    public void forward(List<Entry> entries, List<Link> receivers) {
-        List<Link> lackingAll = new ArrayList<>(receivers);
-        for (Link source : sources.values().stream().distinct().toList()) {
-            if (lackingAll.remove(source)) {
-                pass(
-                        List.of(source),
-                        entries.stream()
-                                .filter(each -> sources.get(each) != source)
-                                .toList());
-            }
-        }
-        pass(lackingAll, entries);
+    /// Sends the entries that [Membership#takeUnsent] has returned.
+    ///
+    /// All peers need a branch before the records that belong to it, and a leaving member waits until all peers
+    /// know its removal. A member with the same name travels with them, because its key can prove the removal.
+    ///
+    /// @param hasMoved whether the entry of this node moves it in the tree. Its peers do not know the new route
+    public void forward(List<Entry> entries, boolean hasMoved) {
+        Set<String> names = new LinkedHashSet<>(hasMoved ? List.of(settings.name()) : List.of());
+        entries.stream()
+                .filter(each -> each instanceof Branch || each instanceof Removal)
+                .forEach(each -> names.add(each.origin().name()));
+        List<Entry> forAll = new ArrayList<>();
+        List<Entry> forRoutes = new ArrayList<>();
+        entries.forEach(each -> (names.contains(each.origin().name()) ? forAll : forRoutes).add(each));
+        send(List.copyOf(links.all()), forAll);
+        forwardOnRoutes(forRoutes);
         sources = new LinkedHashMap<>();
     }
 
-    /// The peers often get a member on another link: in a mesh from the member itself, and in a tree while so many
-    /// members change that the routes change too. A removal can need a member in the same message for its proof.
-    private void pass(List<Link> receivers, List<Entry> entries) {
-        boolean hasOtherWay = routes.isForwarding() ? entries.size() > MAX_PUSHED : !sources.isEmpty();
-        if (hasOtherWay && entries.stream().allMatch(Member.class::isInstance)) {
-            offer(receivers, entries);
-        } else {
-            send(receivers, entries);
+    /// No entry returns on the link on which it has arrived.
+    private void forwardOnRoutes(List<Entry> entries) {
+        BiConsumer<List<Link>, List<Entry>> transfer = hasOtherWay(entries) ? this::offer : this::send;
+        List<Link> lackingAll = new ArrayList<>(routes.memberLinks());
+        for (Link source : sources.values().stream().distinct().toList()) {
+            if (lackingAll.remove(source)) {
+                List<Entry> others = new ArrayList<>(entries);
+                others.removeIf(each -> sources.get(each) == source);
+                transfer.accept(List.of(source), others);
+            }
         }
+        transfer.accept(lackingAll, entries);
+    }
+
+    /// Whether the peers probably get these entries on other links too: they have reached this node outside a tree, or
+    /// so many members change that the tree changes too.
+    private boolean hasOtherWay(List<Entry> entries) {
+        return entries.size() > MAX_PUSHED
+                || sources.values().stream().anyMatch(link -> !routes.isForwarding() || !link.isTreeEdge());
     }
 
     /// Merges the entries of a peer. If they are its complete list, sends back those that the peer lacks.
@@ -171,7 +189,7 @@ public final class EntryExchange implements Timed {
     void compare(Link link) {
         Member peer = membership.get(link.origin());
         // Without offers, a summary helps only if the peer lacks few entries of a long list.
-        if (!paths.allowsAllOffers() && !(routes.sendsDifferences() && peer != null && peer.isActive())) {
+        if (!paths.allowsEntryOffers() && !(routes.sendsDifferences() && peer != null && peer.isActive())) {
             sendList(link);
         } else if (beginComparison(link)) {
             sendSummary(link, true);
@@ -211,12 +229,12 @@ public final class EntryExchange implements Timed {
 
     // --- offers
 
-    private void offer(List<Link> links, List<Entry> entries) {
-        if (!paths.allowsAllOffers()) {
-            send(links, entries);
+    private void offer(List<Link> receivers, List<Entry> entries) {
+        if (!paths.allowsEntryOffers()) {
+            send(receivers, entries);
         } else if (!entries.isEmpty()) {
             context.send(
-                    links,
+                    receivers,
                     new EntryIds(
                             false, entries.stream().map(OfferedEntries::idOf).toList()));
         }
@@ -224,7 +242,7 @@ public final class EntryExchange implements Timed {
 
     /// Asks this peer even if another one is about to send these entries. Its answer precedes its later messages.
     void request(Link link, List<Origin> origins) {
-        if (paths.allowsAllOffers()) {
+        if (paths.allowsEntryOffers()) {
             offered.request(
                     link, origins.stream().map(each -> new EntryId(each, 0, 0)).toList());
         }
@@ -244,9 +262,9 @@ public final class EntryExchange implements Timed {
         }
     }
 
-    private void send(List<Link> links, List<Entry> entries) {
+    private void send(List<Link> receivers, List<Entry> entries) {
         if (!entries.isEmpty()) {
-            context.send(links, new Message.Entries(entries, false));
+            context.send(receivers, new Message.Entries(entries, false));
         }
     }
 

@@ -44,7 +44,7 @@ final class DetectorBugs {
                     "members: a node sends its entries instead of offering them",
                     1,
                     "protocol/transfer/EntryExchange.java",
-                    "if (!paths.allowsAllOffers()) {",
+                    "if (!paths.allowsEntryOffers()) {",
                     "if (true) {",
                     Clusters.scenario("all-restart")),
             new PlantedBug(
