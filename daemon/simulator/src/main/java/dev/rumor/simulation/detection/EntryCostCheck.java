@@ -8,6 +8,7 @@ import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -15,8 +16,8 @@ import java.util.function.Consumer;
 /// Limits the copies of member entries under any faults, from the cluster version 0.6 on. On average, a process may
 /// get each entry that is sent to it [#MAX_COPIES] times.
 ///
-/// Two kinds of entries do not count. A joining node gets the complete list from each of its seeds. The entry of a
-/// removed member comes from each peer that disputes the removal.
+/// A joining node gets the complete list from each of its seeds, so such a list does not count. Neither do the entries
+/// of a removal: each peer confirms it, together with the successor that proves it, or disputes it.
 final class EntryCostCheck {
 
     private static final int MAX_COPIES = 2;
@@ -39,10 +40,17 @@ final class EntryCostCheck {
     }
 
     void sent(ProcessView receiver, Message.Entries message) {
+        Set<String> replaced = new HashSet<>();
         for (Entry entry : message.entries()) {
             if (entry instanceof Removal) {
                 removed.add(entry.origin());
-            } else if (entry instanceof Member member && !message.isComplete() && !removed.contains(entry.origin())) {
+                replaced.add(entry.origin().name());
+            }
+        }
+        for (Entry entry : message.isComplete() ? List.<Entry>of() : message.entries()) {
+            if (entry instanceof Member member
+                    && !removed.contains(member.origin())
+                    && !replaced.contains(member.name())) {
                 copies++;
                 entries += sent.computeIfAbsent(receiver, _ -> new HashSet<>()).add(member) ? 1 : 0;
             }
