@@ -68,7 +68,7 @@ final class StabilityCheck {
         return switch (message) {
             case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
-            case Message.StateSync _, Message.Entries _, Message.Summary _ -> true;
+            case Message.StateSync _, Message.Entries _, Message.EntryIds _, Message.Summary _ -> true;
             // Like a vector that asks for receipts, a relayed query repeats while a majority is absent.
             case Message.Relayed relayed ->
                 relayed.statements().receipts().stream()
@@ -90,7 +90,6 @@ final class StabilityCheck {
                     Message.Receipts _,
                     Message.Reports _,
                     Message.ReportIds _,
-                    Message.EntryIds _,
                     Message.Runs _,
                     Message.Unavailable _ -> false;
         };
