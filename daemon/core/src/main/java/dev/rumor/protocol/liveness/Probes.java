@@ -13,8 +13,8 @@ import java.util.Map;
 /// many bridges would cause many reports.
 ///
 /// A member that starts gets many links before the reports of its neighbours arrive, and each of them would become a
-/// bridge. So unless a verdict depends on a new link, only the side without a majority tries it, and only when its
-/// links have stopped coming. One of the two sides never has a majority.
+/// bridge. So unless a verdict can depend on a new link, only the side without a majority tries it, and only when
+/// its links have stopped coming. One of the two sides never has a majority.
 final class Probes {
 
     /// One bridge usually leads to all members. Slow answers must not cause more of them.
@@ -47,13 +47,13 @@ final class Probes {
             Watches watches,
             Verdicts verdicts,
             Overload overload) {
-        this.verdicts = verdicts;
-        this.overload = overload;
         this.clock = clock;
         this.timing = timing;
         this.network = network;
         this.graph = graph;
         this.watches = watches;
+        this.verdicts = verdicts;
+        this.overload = overload;
     }
 
     /// A link is new, or a member has become unreachable.

@@ -22,7 +22,7 @@ import java.util.Set;
 /// The tree can be broken just when the reports matter. A little later, the node therefore offers their ids on its
 /// watches, and a peer requests those that it lacks (Leitão et al., "Epidemic Broadcast Trees", 2007). A node without
 /// links in the tree uses its watches instead, like the temporary flooding of RFC 9667. A mesh has so few members that
-/// it always does this, without any offers. They would save bytes there, but cost more messages and more time.
+/// it always does this, without any offers. They would save bytes there, but cost more messages.
 ///
 /// A peer that is not [ready][#isReady] gets the reports when its watch goes up, or through [HashComparison].
 final class ReportSender {

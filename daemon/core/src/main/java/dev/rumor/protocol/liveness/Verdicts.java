@@ -340,12 +340,12 @@ public final class Verdicts {
         return known == null || known.state != State.ABSENT ? 0 : clock.now() - known.unreachableAt;
     }
 
-    /// Whether the member is present, and remains so for this time even without a path. A lost member does not count,
-    /// because other nodes can have less time for it.
+    /// Whether the member is present, and remains so for this time even without a path. False while any lost member is
+    /// suspected: its only path can lead through this one, and other nodes can have less time for it.
     boolean canWaitFor(Origin member, long nanos) {
         Missing known = missing.get(member);
-        return known == null
-                || known.state == State.SUSPECTED && !known.isLostSuspect() && known.deadline > clock.now() + nanos;
+        return (known == null || known.state == State.SUSPECTED && known.deadline > clock.now() + nanos)
+                && withDeadline.stream().noneMatch(Missing::isLostSuspect);
     }
 
     int missingCount() {

@@ -89,7 +89,7 @@ public final class EntryExchange implements Timed {
         } else if (!link.isDialler() && hash != membership.settledHash()) {
             compare(link);
         }
-        if (hash != 0 && !membership.isNew() && membership.get(link.origin()) == null) {
+        if ((link.isDialler() || hash != 0) && !membership.isNew() && membership.get(link.origin()) == null) {
             request(link, List.of(link.origin())); // the records of the peer need its key
         }
     }
