@@ -164,12 +164,6 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
         faultCost.sent(from, message);
-        if (message instanceof Message.Entries entries
-                && processes.get(from) instanceof ProcessView sender
-                && processes.get(to) instanceof ProcessView receiver
-                && sender.offersEntries()) {
-            entryCost.sent(receiver, entries);
-        }
         if (mustBeIdle()) {
             stability.messageSent(from, to, message);
             idleCost.sent(bytes);
@@ -207,6 +201,11 @@ public final class DetectorChecker implements SimulationObserver {
         }
         if (hasOtherLinks || process.isOutdated()) {
             process.update(simulation.now(), (before, after) -> verdictChanged(process, before, after));
+        }
+        if (!process.offersEntries()) {
+            entryCost.olderVersionRuns();
+        } else if (event instanceof Event.Received(long _, Message.Entries entries)) {
+            entryCost.received(process, entries);
         }
         if (simulation.now() >= nextCheck) {
             checkTimeLimits(simulation.now());

@@ -3,7 +3,6 @@ package dev.rumor.simulation.detection;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,11 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Limits the copies of member entries under any faults, from the cluster version 0.6 on. On average, a process may
-/// get each entry that is sent to it [#MAX_COPIES] times.
+/// Limits the copies of member entries under any faults, while all processes have the cluster version 0.6. On average,
+/// a process may get each entry [#MAX_COPIES] times.
 ///
-/// A joining node gets the complete list from each of its seeds, so such a list does not count. Neither do the entries
-/// of a removal: each peer confirms it, together with the successor that proves it, or disputes it.
+/// Three kinds of entries are no copies. A joining node gets the complete list from each of its seeds. Each peer
+/// confirms a removal, together with the successor that proves it. And a node asks again for an entry that it has not
+/// accepted, because the proof can have arrived since.
 final class EntryCostCheck {
 
     private static final int MAX_COPIES = 2;
@@ -25,11 +25,11 @@ final class EntryCostCheck {
 
     private final int members;
     private final Consumer<String> violations;
-    private final Set<Origin> removed = new HashSet<>();
 
-    /// The entries that were sent to each process in this period.
-    private final Map<ProcessView, Set<Member>> sent = new HashMap<>();
+    /// The entries that have arrived at each process in this period.
+    private final Map<ProcessView, Set<Member>> arrived = new HashMap<>();
 
+    private boolean hadOlderVersion;
     private long entries;
     private long copies;
     private long periodStart;
@@ -39,22 +39,28 @@ final class EntryCostCheck {
         this.violations = violations;
     }
 
-    void sent(ProcessView receiver, Message.Entries message) {
+    /// Call this after the process has handled the message.
+    void received(ProcessView receiver, Message.Entries message) {
         Set<String> replaced = new HashSet<>();
         for (Entry entry : message.entries()) {
             if (entry instanceof Removal) {
-                removed.add(entry.origin());
                 replaced.add(entry.origin().name());
             }
         }
         for (Entry entry : message.isComplete() ? List.<Entry>of() : message.entries()) {
             if (entry instanceof Member member
-                    && !removed.contains(member.origin())
+                    && receiver.lists(member.origin())
                     && !replaced.contains(member.name())) {
                 copies++;
-                entries += sent.computeIfAbsent(receiver, _ -> new HashSet<>()).add(member) ? 1 : 0;
+                entries +=
+                        arrived.computeIfAbsent(receiver, _ -> new HashSet<>()).add(member) ? 1 : 0;
             }
         }
+    }
+
+    /// A process with an older cluster version sends complete lists, and gets an answer to each of them.
+    void olderVersionRuns() {
+        hadOlderVersion = true;
     }
 
     void check(long now) {
@@ -62,11 +68,12 @@ final class EntryCostCheck {
             return;
         }
         // The average of a few entries says little: a link that breaks loses the copy, and the next link repeats it.
-        if (copies > MAX_COPIES * (entries + members)) {
+        if (!hadOlderVersion && copies > MAX_COPIES * (entries + members)) {
             violations.accept("the members get " + copies + " copies of " + entries + " entries, but the limit is "
                     + MAX_COPIES + " of each");
         }
-        sent.clear();
+        arrived.clear();
+        hadOlderVersion = false;
         entries = 0;
         copies = 0;
         periodStart = now;

@@ -130,6 +130,10 @@ final class ProcessView {
         clusterVersion = version;
     }
 
+    boolean lists(Origin member) {
+        return verdicts.containsKey(member);
+    }
+
     boolean offersEntries() {
         return !clusterVersion.isBefore(ClusterVersion.V0_6);
     }
