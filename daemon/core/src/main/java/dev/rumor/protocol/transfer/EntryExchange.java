@@ -33,9 +33,9 @@ import org.jspecify.annotations.NullMarked;
 /// Keeps the member lists of this node and its peers equal.
 ///
 /// A new entry travels along the routes of the records. A comparison finds the entries that a node has missed. When
-/// many members start, each node compares with several peers at the same time, and all of them have what it lacks. So
-/// a peer only offers the ids, and the node requests each entry once. Below the cluster version 0.6, the peer sends the
-/// entries themselves.
+/// many members start, each node compares with several peers at the same time, and all of them have its missing
+/// entries. So a peer only offers the ids, and the node requests each entry once. Below the cluster version 0.6,
+/// the peer sends the entries themselves.
 @NullMarked
 public final class EntryExchange implements Timed {
 
