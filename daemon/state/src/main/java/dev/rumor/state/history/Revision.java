@@ -220,9 +220,9 @@ public record Revision(
         return hasValue() ? withValue(OldValue.None.MISSING) : this;
     }
 
-    /// Only a creation needs a mark, because each other write names its predecessor.
+    /// The timestamp of the predecessor cannot stand for the gap, because a late write can have the same one.
     Revision asOldest() {
-        return past == Past.CREATED ? withPast(Past.REMOVED, earlier) : this;
+        return past == Past.REPEATED ? this : withPast(Past.REMOVED, earlier);
     }
 
     Revision withValue(OldValue newValue) {

@@ -89,24 +89,20 @@ record Revisions(String key, List<Revision> all) {
     void keepNewest(int count) {
         if (all.size() > count) {
             if (count > 0) {
-                all.set(all.size() - count, asOldest(all.get(all.size() - count)));
+                all.set(all.size() - count, all.get(all.size() - count).asOldest());
             }
             all.subList(0, all.size() - count).clear();
         }
     }
 
-    /// A predecessor that has not arrived yet would close the gap that stands for the removed writes.
-    private Revision asOldest(Revision write) {
-        boolean awaitsPredecessor = write.past() == Revision.Past.UNKNOWN
-                || write.past() == Revision.Past.REPLACED && !Repeats.contains(all, write.earlier());
-        return awaitsPredecessor ? write.withPast(Revision.Past.REMOVED, write.earlier()) : write.asOldest();
-    }
-
     /// The time of the last of these oldest revisions that has created the key again, or 0. If the history drops
     /// it, and reads its record again after a restart, it looks like the first write of the key.
+    ///
+    /// The mark of the very oldest revision does not count if the revision that remains takes it over.
     long lastRecreation(int oldest) {
+        boolean isMarkKept = oldest < all.size() && all.get(oldest).asOldest().past() == Revision.Past.REMOVED;
         long millis = 0;
-        for (int k = 0; k < oldest; k++) {
+        for (int k = isMarkKept ? 1 : 0; k < oldest; k++) {
             Revision each = all.get(k);
             if (each.past() == Revision.Past.REMOVED || k > 0 && each.past() == Revision.Past.CREATED) {
                 millis = Math.max(millis, each.millis());

@@ -10,6 +10,7 @@ import dev.rumor.state.entry.WriteVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,6 +67,33 @@ class RepeatsTest {
 
         KeyTimeline timeline = new KeyTimeline("k", key.all(), null, 0, 0);
         assertThatThrownBy(() -> timeline.at(15)).isInstanceOf(KeyTimeline.GapException.class);
+    }
+
+    /// Two hosts can write in the same millisecond, and a write names only the timestamp of its predecessor.
+    @Test
+    void aLateWriteWithTheTimestampOfARemovedOneDoesNotHideIt() {
+        Revisions key = new Revisions("k");
+        key.add(value(10, 0));
+        key.add(value(20, 10));
+        key.add(value(30, 20));
+        key.keepNewest(1);
+
+        key.add(value(20, 0));
+
+        KeyTimeline timeline = new KeyTimeline("k", key.all(), null, 0, 0);
+        assertThatThrownBy(() -> timeline.at(15)).isInstanceOf(KeyTimeline.GapException.class);
+    }
+
+    /// A horizon would put a gap before the first write of each other key.
+    @Test
+    void aKeyThatKeepsLosingOldValuesNeedsNoHorizon() {
+        Revisions key = new Revisions("k");
+        key.add(value(10, 0));
+        key.add(value(20, 10));
+        key.add(value(30, 20));
+        key.keepNewest(2);
+
+        assertThat(key.lastRecreation(1)).isZero();
     }
 
     /// Writers choose among a few values, and can be unaware of the last writes.
