@@ -204,22 +204,18 @@ final class QuorumWaits {
         boolean hasEnoughHosts = isCommitted && size <= committedHosts(log, wait.known);
         boolean isMajority =
                 size <= log.commits().majorityMembers() && log.commits().majority() >= wait.number;
-        // A removed member can announce a commit of members that this node does not count.
-        boolean isOfKnownList = log.commits().activeHash() == membership.activeHash()
-                || log.commits().activeHash() == wait.known.activeHash;
-        return switch (wait.quorum.kind()) {
-            case ALL -> isCommitted && includesKnownMembers(log.commits().activeHash(), wait.known);
-            case MAJORITY -> hasEnoughHosts && isOfKnownList || isMajority;
-            case COUNT -> hasEnoughHosts || isMajority;
-        };
+        return wait.quorum.equals(Quorum.ALL)
+                ? isCommitted && includesKnownMembers(log.commits().activeHash(), wait.known)
+                : hasEnoughHosts || isMajority;
     }
 
-    /// A complete commit counts origins. This node subtracts the repeated ones that it knew at the request or knows
-    /// now.
+    /// A complete commit counts origins, so only its member list shows how many hosts they are. Returns 0 if this node
+    /// knows that list neither from the request nor from now.
     private int committedHosts(OriginLog log, Members known) {
-        return log.commits().activeHash() == membership.activeHash()
-                ? log.commits().members() - repeatedOrigins()
-                : log.commits().members() - Math.max(repeatedOrigins(), known.repeatedOrigins);
+        if (log.commits().activeHash() == membership.activeHash()) {
+            return log.commits().members() - repeatedOrigins();
+        }
+        return log.commits().activeHash() == known.activeHash ? log.commits().members() - known.repeatedOrigins : 0;
     }
 
     /// The number of active origins minus the number of their hosts.
