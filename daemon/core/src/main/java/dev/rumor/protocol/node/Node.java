@@ -505,7 +505,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 checkOwn(each.origin(), each.upTo());
             }
         }
-        antiEntropy.received(link, vector, verifier.unknownOrigins(original));
+        antiEntropy.received(link, vector, () -> verifier.unknownOrigins(original));
         receipts.received(link, vector);
         if (vector.isComplete() && !link.progress().isPositionKnown()) {
             sender.positionsKnown(link, vector.stored());
@@ -683,6 +683,11 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// False while a process that has just started does not know which members have failed in the meantime.
     public boolean isLivenessKnown() {
         return liveness.isKnown();
+    }
+
+    /// Whether this node uses a tree, and not a mesh.
+    public boolean isInTree() {
+        return routes.isForwarding();
     }
 
     /// Whether most members around this node are too slow.

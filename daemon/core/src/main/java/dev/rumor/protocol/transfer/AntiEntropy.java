@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Compares records and member lists with random peers, and requests what this node lacks (Demers et al.,
@@ -281,8 +282,9 @@ public final class AntiEntropy implements Timed {
     /// catch up too early. It asks for these members, and then for the vector again.
     ///
     /// @return false if this vector has to count
-    private boolean awaitsMembers(Link link, List<Origin> unknown) {
-        if (unknown.isEmpty() || isCaughtUp()) {
+    private boolean awaitsMembers(Link link, Supplier<List<Origin>> unknownOrigins) {
+        List<Origin> unknown = isCaughtUp() ? List.of() : unknownOrigins.get();
+        if (unknown.isEmpty()) {
             return false;
         }
         if (link.comparison().unknownMembersArrived(context.now())) {
@@ -295,7 +297,7 @@ public final class AntiEntropy implements Timed {
     /// Requests the records that the peer has and this node lacks.
     ///
     /// @param unknown the origins that the [Verifier] has removed from the vector
-    public void received(Link link, Message.Vector vector, List<Origin> unknown) {
+    public void received(Link link, Message.Vector vector, Supplier<List<Origin>> unknown) {
         Map<Origin, Long> missing = new LinkedHashMap<>();
         List<Message.Stored> closed = new ArrayList<>();
         boolean wereMissed = link.comparison().vectorArrived();

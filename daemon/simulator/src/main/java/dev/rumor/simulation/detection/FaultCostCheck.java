@@ -30,6 +30,10 @@ final class FaultCostCheck {
     private boolean haveAllOffered;
     private int knownBefore;
     private double copies;
+
+    /// A cluster at the limit of a mesh can change between a mesh and a tree within each period.
+    private double copiesInMesh;
+
     private long periodStart;
 
     FaultCostCheck(int members, Consumer<String> violations) {
@@ -40,8 +44,10 @@ final class FaultCostCheck {
     void sent(SimulatedHost from, Message message) {
         if (message instanceof Message.Reports reports) {
             reports.reports().forEach(each -> known.add(each.id()));
-            copies +=
+            double sent =
                     reports.reports().size() + COPIES_PER_ID * reports.recent().size();
+            copies += sent;
+            copiesInMesh += from.isUp() && from.node().isInTree() ? 0 : sent;
         } else if (message instanceof Message.ReportIds ids) {
             offering.set(from.number());
             copies += COPIES_PER_ID * ids.ids().size();
@@ -56,7 +62,8 @@ final class FaultCostCheck {
         int reports = known.size() - knownBefore + members;
         double each = copies / members / reports;
         boolean doAllOffer = offering.cardinality() == members;
-        double limit = haveAllOffered && doAllOffer ? MAX_COPIES_WITH_OFFERS : MAX_COPIES;
+        double meshShare = haveAllOffered && doAllOffer ? copiesInMesh / Math.max(1, copies) : 1;
+        double limit = MAX_COPIES_WITH_OFFERS + meshShare * (MAX_COPIES - MAX_COPIES_WITH_OFFERS);
         if (each > limit) {
             violations.accept(String.format(
                     Locale.ROOT,
@@ -69,6 +76,7 @@ final class FaultCostCheck {
         offering.clear();
         knownBefore = known.size();
         copies = 0;
+        copiesInMesh = 0;
         periodStart = now;
     }
 }
