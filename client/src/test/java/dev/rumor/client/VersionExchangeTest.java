@@ -88,7 +88,7 @@ class VersionExchangeTest {
 
         try (RumorClient client = connect()) {
             assertThatThrownBy(() -> client.diagnose("n1"))
-                    .hasMessageEndingWith("without details of members; upgrade it to 0.6")
+                    .hasMessageEndingWith("without details of members; upgrade it to 0.7")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }
@@ -99,7 +99,7 @@ class VersionExchangeTest {
 
         try (RumorClient client = connect()) {
             assertThatThrownBy(client::rollouts)
-                    .hasMessageEndingWith("without rollouts; upgrade it to 0.6")
+                    .hasMessageEndingWith("without rollouts; upgrade it to 0.7")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }
@@ -120,7 +120,7 @@ class VersionExchangeTest {
                     () -> client.forgetReader("a", false, "curl", ""),
                     client::schemas);
             requests.forEach(each -> assertThatThrownBy(each)
-                    .hasMessageEndingWith("upgrade it to 0.6")
+                    .hasMessageEndingWith("upgrade it to 0.7")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE));
         }
     }

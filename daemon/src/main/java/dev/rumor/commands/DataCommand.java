@@ -121,7 +121,7 @@ final class DataCommand implements Runnable {
             description = {
                 "Let the previous release open a data directory after a crash.",
                 "",
-                "A clean stop does this by itself. The command refuses (exit code 1) from the cluster version 0.6.",
+                "A clean stop does this by itself. The command refuses (exit code 1) from the cluster version 0.7.",
                 "",
                 FINDS_DIRECTORY,
                 "",

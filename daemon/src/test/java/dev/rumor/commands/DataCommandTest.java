@@ -69,16 +69,18 @@ class DataCommandTest {
         assertThat(run(command).code).isEqualTo(2);
     }
 
-    @Test
-    void downgradeAcceptsTheClusterVersionOfTheLastRelease() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void downgradeAcceptsTheClusterVersionOfAnEarlierRelease(int format) throws IOException {
+        String version = "0." + format;
         try (Rumor node = start()) {
-            nodes.start("held", Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.5"));
-            await().until(() -> node.versions().cluster().equals("0.5"));
+            nodes.start("held", Map.of("seeds", TestNodes.address(node), "max-cluster-version", version));
+            await().until(() -> node.versions().cluster().equals(version));
             set(node, "a");
         }
 
-        assertThat(run("downgrade")).isEqualTo(new Result(0, "release 0.5 can now open " + data + "\n", ""));
-        assertThat(data.resolve("node")).content().contains("format=5");
+        assertThat(run("downgrade")).isEqualTo(new Result(0, "release " + version + " can now open " + data + "\n", ""));
+        assertThat(data.resolve("node")).content().contains("format=" + format);
     }
 
     @Test
@@ -123,12 +125,12 @@ class DataCommandTest {
         writeKeysAndTrimTheLog();
         byte[] store = Files.readAllBytes(data.resolve("keys.db"));
 
-        assertFails(run("downgrade"), "the cluster version is 0.6");
+        assertFails(run("downgrade"), "the cluster version is 0.7");
         assertThat(run("accept-loss", "--yes"))
                 .isEqualTo(new Result(0, "n1 has lost no keys; nothing was changed\n", ""));
 
         assertThat(data.resolve("keys.db")).hasBinaryContent(store);
-        assertThat(data.resolve("node")).content().contains("format=6");
+        assertThat(data.resolve("node")).content().contains("format=7");
         assertThat(data.resolve("state")).doesNotExist();
     }
 
@@ -175,12 +177,12 @@ class DataCommandTest {
         assertThat(keys(node)).containsExactly("d");
     }
 
-    /// Leaves a lone node of version 0.6 whose store has the only copy of three keys.
+    /// Leaves a lone node of version 0.7 whose store has the only copy of three keys.
     private void writeKeysAndTrimTheLog() throws IOException {
         try (Rumor node = start();
                 RumorClient client = connect(node)) {
             try (Rumor other = nodes.start("n2", node)) {
-                await().until(() -> node.versions().cluster().equals("0.6") && TestNodes.seesCompleteCluster(other, 2));
+                await().until(() -> node.versions().cluster().equals("0.7") && TestNodes.seesCompleteCluster(other, 2));
             }
             Stream.of("a", "b", "c", "deleted").forEach(key -> set(node, key));
             client.delete("deleted");

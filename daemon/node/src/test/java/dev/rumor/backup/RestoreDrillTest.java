@@ -149,7 +149,7 @@ class RestoreDrillTest extends BackupNodes {
             String dead = "127.0.0.1:" + silent.getLocalPort();
             Rumor drill = start("n1", "restored", "seeds", dead);
             Rumor member = start("n2", "n2", "seeds", dead + "," + address(drill));
-            await().until(() -> member.versions().cluster().equals("0.6"));
+            await().until(() -> member.versions().cluster().equals("0.7"));
         }
     }
 

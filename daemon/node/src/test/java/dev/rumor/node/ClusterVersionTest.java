@@ -111,12 +111,12 @@ class ClusterVersionTest {
         assertThat(nodeFile()).contains("format=1\n");
 
         Rumor released = startOnDisk(Map.of("seeds", TestNodes.address(other)));
-        await().until(() -> released.versions().cluster().equals("0.6"));
-        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.6")));
+        await().until(() -> released.versions().cluster().equals("0.7"));
+        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.7")));
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
         released.close();
-        assertThat(nodeFile()).contains("format=6\nname=durable\n");
+        assertThat(nodeFile()).contains("format=7\nname=durable\n");
     }
 
     @Test
@@ -138,9 +138,9 @@ class ClusterVersionTest {
 
         Rumor released = startOnDisk(Map.of("seeds", seed));
         await().until(() -> Stream.of(other, joined, released)
-                .allMatch(each -> each.versions().cluster().equals("0.6")));
+                .allMatch(each -> each.versions().cluster().equals("0.7")));
         released.close();
-        assertThat(nodeFile()).contains("format=6\n");
+        assertThat(nodeFile()).contains("format=7\n");
     }
 
     @Test
@@ -183,7 +183,7 @@ class ClusterVersionTest {
             Rumor first = nodes.start("first", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
             Rumor second = nodes.start("second", first);
             await().until(() -> Stream.of(first, second)
-                    .allMatch(each -> each.versions().cluster().equals("0.6")));
+                    .allMatch(each -> each.versions().cluster().equals("0.7")));
         }
     }
 
@@ -211,7 +211,7 @@ class ClusterVersionTest {
             // After the first restart, no saved entry shows that the cluster was held back.
             startOnDisk(Map.of("seeds", dead)).close();
             Rumor restarted = startOnDisk(Map.of("seeds", dead));
-            awaitVersion("0.6", restarted, nodes.start("third", Map.of("seeds", dead + "," + restarted.address())));
+            awaitVersion("0.7", restarted, nodes.start("third", Map.of("seeds", dead + "," + restarted.address())));
         }
     }
 

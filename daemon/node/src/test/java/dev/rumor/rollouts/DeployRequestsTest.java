@@ -66,7 +66,7 @@ class DeployRequestsTest {
         second = NODES.start("second", node);
         for (Rumor each : List.of(node, second)) {
             until(() -> TestNodes.seesCompleteCluster(each, 2)
-                    && each.versions().cluster().equals("0.6"));
+                    && each.versions().cluster().equals("0.7"));
             openGate(Address.parse(TestNodes.address(each)));
         }
         client = RumorClient.connect(Address.parse(TestNodes.address(node)), OPTIONS, ClientIdentity.INSPECTING);
@@ -469,7 +469,7 @@ class DeployRequestsTest {
         Rumor exporter = NODES.start("exporter");
         Rumor web = NODES.start("web", exporter);
         until(() -> Stream.of(exporter, web)
-                .allMatch(each -> each.versions().cluster().equals("0.6")));
+                .allMatch(each -> each.versions().cluster().equals("0.7")));
         CheckDefinition check = CheckDefinition.ttl(Duration.ofMinutes(1));
         exporter.register(ServiceDefinition.of("exporter", 80).withCheck(check)).join();
         web.register(ServiceDefinition.of("web", 80).withCheck(check)).join();

@@ -136,7 +136,7 @@ class JobProtocolTest {
     }
 
     private Rumor join(String name) throws IOException {
-        return awaitVersion(nodes.start(name, node), "0.6");
+        return awaitVersion(nodes.start(name, node), "0.7");
     }
 
     private Rumor awaitVersion(Rumor joined, String version) {

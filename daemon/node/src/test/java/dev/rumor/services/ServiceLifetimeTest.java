@@ -70,7 +70,7 @@ class ServiceLifetimeTest {
         Rumor other = nodes.start("other");
         Map<String, String> seeds = Map.of("seeds", TestNodes.address(other));
         Rumor node = startOnDisk(seeds);
-        await().until(() -> node.versions().cluster().equals("0.6"));
+        await().until(() -> node.versions().cluster().equals("0.7"));
         node.register(WEB).join();
         node.updateCheck("alive", WARNING, "").join();
         awaitStatuses(other, "web", WARNING);

@@ -67,7 +67,7 @@ class UnstoredHealthTest {
         other = nodes.start("other");
         Rumor sick = start("64MiB");
         await().until(() ->
-                nodes.all().stream().allMatch(each -> each.versions().cluster().equals("0.6")));
+                nodes.all().stream().allMatch(each -> each.versions().cluster().equals("0.7")));
         for (String id : List.of("a", "b", "c", "d")) {
             sick.register(ServiceDefinition.of("web", 80)
                             .withId(id)

@@ -37,7 +37,7 @@ import java.util.SplittableRandom;
 public final class Simulation {
 
     /// The release that the hosts run, unless another one is installed.
-    public static final String SOFTWARE = "0.6.0";
+    public static final String SOFTWARE = "0.7.0";
 
     /// The wall clock at the start of each simulation, in milliseconds since 1970.
     static final long START_MILLIS = 1_800_000_000_000L;

@@ -44,7 +44,7 @@ class SampleDataTest extends SampleCluster {
             // The version rises further when the last member has started.
             assertThat(node.versions().cluster())
                     .as("0.2 refuses migrated records")
-                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.6"));
+                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.7"));
         }
         awaitCommitted();
         for (Rumor node : nodes.all()) {

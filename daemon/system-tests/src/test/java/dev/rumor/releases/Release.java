@@ -26,7 +26,7 @@ public record Release(String version, Path launcher, Path home) {
     static final Release CURRENT = inCheckout(Checkout.ROOT, "current");
 
     /// The version to which a cluster of current daemons rises.
-    static final String CURRENT_CLUSTER_VERSION = "0.6";
+    static final String CURRENT_CLUSTER_VERSION = "0.7";
 
     /// The daemons live for seconds. The optimizing compiler would use most of their CPU time.
     private static final String JVM_OPTIONS = "-Xmx320m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";

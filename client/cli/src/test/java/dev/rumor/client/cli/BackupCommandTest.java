@@ -72,7 +72,7 @@ class BackupCommandTest {
         ClientReply.Builder unknown =
                 ClientReply.newBuilder().setFailure(Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED));
         assertKeepsEarlierFile(
-                (request, client) -> client.reply(request, unknown), 1, "without backups; upgrade it to 0.6");
+                (request, client) -> client.reply(request, unknown), 1, "without backups; upgrade it to 0.7");
     }
 
     @Test

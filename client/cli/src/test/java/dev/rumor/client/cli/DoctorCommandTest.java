@@ -51,7 +51,7 @@ class DoctorCommandTest {
         Cli.Result result = Cli.run(daemon, "", "doctor", "--json", "--ignore", "unknown");
 
         assertThat(result.code()).isEqualTo(3);
-        assertThat(result.out()).contains("\"status\":\"unknown\"", "upgrade it to 0.6");
+        assertThat(result.out()).contains("\"status\":\"unknown\"", "upgrade it to 0.7");
     }
 
     @Test
