@@ -79,7 +79,8 @@ class DataCommandTest {
             set(node, "a");
         }
 
-        assertThat(run("downgrade")).isEqualTo(new Result(0, "release " + version + " can now open " + data + "\n", ""));
+        assertThat(run("downgrade"))
+                .isEqualTo(new Result(0, "release " + version + " can now open " + data + "\n", ""));
         assertThat(data.resolve("node")).content().contains("format=" + format);
     }
 
