@@ -1,8 +1,10 @@
 package dev.rumor.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
+import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +12,13 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/// Runs jobs, and collects their settings, the variables of their commands, and the result of each function, filter,
-/// test and tag of templates.
+/// Runs jobs and a handler, and collects their settings, the variables of their commands, and the result of each
+/// function, filter, test and tag of templates.
 ///
 /// @param directory that of the cluster
 record JobNames(Release release, Path directory, SecuredCluster cluster, Host host) {
+
+    private static final String UNKNOWN = "unknown setting; use ";
 
     /// Each line is part of a recorded name, so add lines instead of changing them.
     private static final String TEMPLATES = """
@@ -43,23 +47,48 @@ record JobNames(Release release, Path directory, SecuredCluster cluster, Host ho
 
     List<String> collect() throws IOException {
         List<String> names = new ArrayList<>();
-        settings().forEach(each -> names.add("setting job " + each));
+        settings("", UNKNOWN).forEach(each -> names.add("setting job " + each));
+        settings("[match.'*']", "a table has only ").forEach(each -> names.add("setting job match " + each));
+        settings("topics = ['a']", UNKNOWN).forEach(each -> names.add("setting handler " + each));
         applyTemplates();
         Files.readAllLines(directory.resolve("variables")).forEach(each -> names.add("variable job " + each));
         Iterator<String> results =
                 Files.readAllLines(directory.resolve("job/results")).iterator();
         TEMPLATES.lines().forEach(each -> names.add("template " + each + " " + results.next()));
+        variablesOfHandler().forEach(each -> names.add("variable handler " + each));
         return names;
     }
 
     /// The error for an unknown setting lists all others.
-    private List<String> settings() throws IOException {
-        Files.writeString(directory.resolve("unknown.toml"), "no_such_name = 1\n");
+    ///
+    /// @param firstLine selects the kind of the job, or a table
+    /// @param beforeList the words of the error that precede the list
+    private List<String> settings(String firstLine, String beforeList) throws IOException {
+        Files.writeString(directory.resolve("unknown.toml"), firstLine + "\nno_such_name = 1\n");
         Program refused = cluster.startCommand(release, List.of(host), "apply", "--once", "unknown.toml");
         assertThat(refused.exitCode()).isOne();
-        String[] parts = String.join(" ", refused.errorLines()).split("unknown setting; use ");
+        String[] parts = String.join(" ", refused.errorLines()).split(beforeList);
         assertThat(parts).hasSize(2);
-        return List.of(parts[1].split(", "));
+        return List.of(parts[1].split(";")[0].split(", "));
+    }
+
+    /// The handler replies with the names of its variables.
+    private List<String> variablesOfHandler() throws IOException {
+        Files.writeString(directory.resolve("purge.toml"), """
+                topics = ["cache.*"]
+                exec = 'env | grep -Eo "^RUMOR_(ID|TOPIC|ORIGIN|TIME|ATTEMPT|GAP|NODE|TOKEN_FILE)\\w*"'
+                reply = true
+                """);
+        cluster.startCommand(release, List.of(host), "apply", "purge.toml");
+        await("the handler").until(() -> cluster.get(host, "/v1/consumers").contains("\"running\""));
+        String[] broadcast = {
+            "broadcast", "all", "--topic=cache.pages", "--wait=handled", "--within=" + TestTimeout.OPTION, "--json"
+        };
+        return OutputNames.parse(cluster.run(release, host, broadcast).getFirst())
+                .at("/consumers/0/reply")
+                .asString()
+                .lines()
+                .toList();
     }
 
     private void applyTemplates() throws IOException {

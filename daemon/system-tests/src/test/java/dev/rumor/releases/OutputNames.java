@@ -74,6 +74,7 @@ final class OutputNames {
             useSchemas();
             useDeployments();
             forgetReaders();
+            new ConsumerNames(this, directory, n1, n2).collect();
             useStatus();
             removeMembers();
         }
@@ -83,6 +84,7 @@ final class OutputNames {
 
     private void useTools() {
         run("simulate", "simulate", "--json", "--nodes=5", "--duration=5s");
+        run("simulate --detect-after", "simulate", "--json", "--nodes=5", "--duration=5s", "--detect-after=2s");
         run("bench", "bench --json --nodes=2 --load=paced --duration=100ms --warm-up=100ms --rounds=1".split(" "));
         // A ratio is null if its divisor is 0.
         names.removeIf(name -> name.contains(".ratio."));
@@ -301,6 +303,7 @@ final class OutputNames {
     private void useStatus() {
         command(n1, "status");
         command(n1, "members");
+        addFirstLine("members --follow");
         Stream.of("/v1/status", "/v1/members", "/live", "/ready", "/", "/metrics", "/openapi.yaml", "/unknown")
                 .forEach(path -> request("GET " + path, ""));
         names.addAll(DeclaredNames.ofOpenApi(n1.get("/openapi.yaml").body()));
@@ -320,7 +323,19 @@ final class OutputNames {
         String metrics = await("the metric rumor_committed_blocker")
                 .until(() -> n1.get("/metrics").body(), text -> text.contains("\nrumor_committed_blocker{"));
         names.addAll(DeclaredNames.ofMetrics(metrics));
+        // No member is connected.
+        addFirstLine("tail --contact");
+        events(n1, "/v1/stream", "?contact", "out_of_contact_ms", () -> {});
         command(n1, "evict", "n2", "--yes", "--force");
+    }
+
+    /// Runs a command that does not end by itself.
+    private void addFirstLine(String title) {
+        try (Program program = start(n1, (title + " --json").split(" "))) {
+            await("the output of " + title).until(() -> hasLine(program, "}"));
+            program.stop();
+            addFields("json " + title + " ", parse(program.outputLines().getFirst()));
+        }
     }
 
     /// Uses the directory of a killed node whose store is missing.
@@ -356,19 +371,38 @@ final class OutputNames {
     ///
     /// @param title the command, with the options that change its fields; `ID` stands for an argument
     /// @return the first line of the output
-    private JsonNode command(Host host, String title, String... arguments) {
-        List<String> all = new ArrayList<>(List.of(title.replace(" ID", "").split(" ")));
-        all.addAll(List.of("--json", "--node=" + host.address(), "--timeout=" + TestTimeout.OPTION));
-        all.addAll(List.of(arguments));
-        List<JsonNode> lines = commands.apply(all.toArray(String[]::new)).stream()
-                .map(OutputNames::parse)
-                .toList();
+    JsonNode command(Host host, String title, String... arguments) {
+        List<JsonNode> lines = outputOf(host, title, arguments);
         lines.forEach(line -> addFields("json " + title + " ", line));
         return lines.getFirst();
     }
 
+    /// Like [#command], but adds only the fields of the last line.
+    JsonNode commandWithProgress(Host host, String title, String... arguments) {
+        List<JsonNode> lines = outputOf(host, title, arguments);
+        addFields("json " + title + " ", lines.getLast());
+        return lines.getFirst();
+    }
+
+    private List<JsonNode> outputOf(Host host, String title, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(title.replace(" ID", "").split(" ")));
+        all.addAll(List.of("--json", "--node=" + host.address(), "--timeout=" + TestTimeout.OPTION));
+        all.addAll(List.of(arguments));
+        return commands.apply(all.toArray(String[]::new)).stream()
+                .map(OutputNames::parse)
+                .toList();
+    }
+
+    Program start(Host host, String... arguments) {
+        return release.start(directory, Map.of("RUMOR_NODE", host.address()), List.of(arguments));
+    }
+
+    void add(String name) {
+        names.add(name);
+    }
+
     /// Runs a command that may fail, and adds its exit code.
-    private void run(String title, String... arguments) {
+    void run(String title, String... arguments) {
         try (Program program = release.start(directory, Map.of(), List.of(arguments))) {
             names.add("exit " + program.exitCode() + " " + title);
             program.outputLines().stream()
@@ -377,18 +411,18 @@ final class OutputNames {
         }
     }
 
-    private void request(String route, String query) {
+    void request(String route, String query) {
         request(route, query, "");
     }
 
     /// @param route the method and the path, in which `ID` stands for the id
-    private void request(String route, String query, String id) {
+    void request(String route, String query, String id) {
         String[] parts = route.replace("ID", id).split(" ");
         String body = parts[0].startsWith("P") ? "1" : "";
         addResponse(route, n1.send(parts[0], parts[1] + query, body, BodyHandlers.ofString()));
     }
 
-    private void addResponse(String route, HttpResponse<String> response) {
+    void addResponse(String route, HttpResponse<String> response) {
         String name = "http " + route + " " + response.statusCode();
         names.add(name);
         if (response.headers().firstValue("Content-Type").orElse("").contains("json")) {
@@ -426,7 +460,7 @@ final class OutputNames {
 
     /// Adds the path and the type of each field. The lengths of lists and the names of members depend on timing, so
     /// they add nothing.
-    private void addFields(String path, JsonNode json) {
+    void addFields(String path, JsonNode json) {
         if (json.isArray()) {
             json.forEach(element -> addFields(path + "[]", element));
         }
@@ -438,7 +472,7 @@ final class OutputNames {
         });
     }
 
-    private static JsonNode parse(String json) {
+    static JsonNode parse(String json) {
         return JsonMapper.shared().readTree(json);
     }
 }
