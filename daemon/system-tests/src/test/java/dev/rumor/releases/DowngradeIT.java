@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
+import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,9 +30,12 @@ class DowngradeIT extends EachOldRelease {
         Host host = cluster.addHost("n1");
         Map<String, String> keys = new TreeMap<>();
         changeKeys(old, host.start(old, SMALL_LOG), keys, "first");
+        if (!old.isBefore06()) {
+            raiseVersionWithSecondMember(host);
+        }
         host.daemon().stop();
 
-        changeKeys(CURRENT, host.start(CURRENT, SMALL_LOG), keys, "stopped");
+        changeKeys(CURRENT, startCurrent(host), keys, "stopped");
         if (!old.version().equals("0.2")) {
             cluster.run(CURRENT, host, "set", "kept", "stopped", "--message", "needs the cluster version 0.3");
         }
@@ -40,12 +45,12 @@ class DowngradeIT extends EachOldRelease {
         if (old.hasGrants()) {
             cluster.run(CURRENT, host, "access", "grant", "needs-the-cluster-version-0.5", "--allow=metrics");
         }
-        cluster.awaitVersion(List.of(host), old.version(), List.of());
+        cluster.awaitVersion(List.of(host), old.version(), old.isBefore06() ? List.of() : List.of(host));
         host.daemon().stop();
         changeKeys(old, host.start(old, SMALL_LOG), keys, "downgraded");
         host.daemon().stop();
 
-        changeKeys(CURRENT, host.start(CURRENT, SMALL_LOG), keys, "killed");
+        changeKeys(CURRENT, startCurrent(host), keys, "killed");
         cluster.use(CURRENT, host, client -> client.set("only-in-the-log", "1"));
         keys.put("only-in-the-log", "1");
         String[] downgrade = {"data", "downgrade", "--data-dir", host.name()};
@@ -66,6 +71,25 @@ class DowngradeIT extends EachOldRelease {
                 .asString()
                 .startsWith("release " + old.version() + " can now open");
         awaitKeys(List.of(host.start(old, SMALL_LOG).awaitReady()), keys);
+    }
+
+    /// No request of a lone node needs the cluster version 0.6.
+    private void raiseVersionWithSecondMember(Host host) {
+        Host second =
+                cluster.addHost("n2").start(old, "--seeds", host.address()).awaitReady();
+        cluster.awaitMembers(List.of(host, second));
+        cluster.awaitVersion(List.of(host, second), old.version(), List.of());
+        cluster.run(old, second, "leave", "--within", TestTimeout.OPTION);
+        cluster.awaitMembers(List.of(host));
+    }
+
+    /// A node that has known another member rises to the current version, unless it is held.
+    private Host startCurrent(Host host) {
+        List<String> options = new ArrayList<>(List.of(SMALL_LOG));
+        if (!old.isBefore06()) {
+            options.add("--max-cluster-version=" + old.version());
+        }
+        return host.start(CURRENT, options.toArray(String[]::new));
     }
 
     /// Checks the keys, changes them, and waits until the log no longer has these changes.

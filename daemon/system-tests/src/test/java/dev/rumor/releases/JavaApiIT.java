@@ -23,7 +23,7 @@ class JavaApiIT {
         ApiComparison.assertCompatibleWith(Release.last());
     }
 
-    /// Checks the comparison itself, which has nothing to compare until a release contains the library.
+    /// Checks the comparison itself.
     @Test
     void aMethodThatTheTestcontainersModuleHasLostIsFound(@TempDir Path directory) throws Exception {
         Path released = Files.copy(ApiComparison.TESTCONTAINERS_JAR, directory.resolve("released.jar"));

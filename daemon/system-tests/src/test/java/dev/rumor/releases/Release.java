@@ -70,11 +70,13 @@ public record Release(String version, Path launcher, Path home) {
         return !List.of("0.2", "0.3", "0.4").contains(version);
     }
 
+    boolean isBefore06() {
+        return List.of("0.2", "0.3", "0.4", "0.5").contains(version);
+    }
+
     /// The library `rumor-testcontainers` of an earlier release; empty before 0.6.
     Optional<Path> testcontainersJar() {
-        return List.of("0.2", "0.3", "0.4", "0.5").contains(version)
-                ? Optional.empty()
-                : Optional.of(home.resolve("testcontainers.jar"));
+        return isBefore06() ? Optional.empty() : Optional.of(home.resolve("testcontainers.jar"));
     }
 
     /// @param directory the working directory, which also receives the output

@@ -128,6 +128,22 @@ abstract class RollingUpgrade {
         absences.ifPresent(Absences::assertNoneIsFalse);
     }
 
+    /// The whole upgrade from release 0.5 or later. Grants from before and during the upgrade must work after it.
+    void upgradeWithGrants() throws IOException {
+        Path before = grant(old, hosts.getFirst(), "before");
+
+        Host downgraded = upgradeAllAndDowngradeOne();
+        Path during = grant(CURRENT, hosts.getFirst(), "during");
+        await("the new grant at the downgraded host")
+                .until(() -> cluster.getJson(downgraded, "/v1/tokens")
+                        .findValuesAsString("name")
+                        .contains("during"));
+        completeUpgrade(downgraded);
+
+        assertGrantWorksAt(downgraded, before);
+        assertGrantWorksAt(downgraded, during);
+    }
+
     /// Returns the file of a new token for [#assertGrantWorksAt].
     Path grant(Release client, Host host, String name) throws IOException {
         return Files.write(
