@@ -238,7 +238,7 @@ class CliTest {
     void aDataDirectoryWithANewerFormatIsRefused() throws IOException {
         write("node", "format=99\nname=n1\n");
         assertDirectoryRefused(
-                "was written by a newer version of Rumor: it has format 99, and this version supports up to 6");
+                "was written by a newer version of Rumor: it has format 99, and this version supports up to 7");
     }
 
     @Test
