@@ -13,7 +13,7 @@ public final class NewIdentity {
 
     /// Users can keep other files in the directory, such as the secret.
     private static final Pattern DATA = Pattern.compile("(log-\\d+\\.seg|keys\\.db|migration-).*"
-            + "|(state|notes|rollouts|history|reserve|usage|restore-mark|access-statements"
+            + "|(state|notes|rollouts|history|reserve|usage|restore-mark|access-statements|consumers"
             + "|checks\\.(key|state)|https\\.(key|crt)|identity\\.key|local\\.token)(\\.new)?");
 
     private NewIdentity() {}
