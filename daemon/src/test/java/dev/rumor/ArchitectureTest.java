@@ -106,7 +106,7 @@ class ArchitectureTest {
                      security host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts usage services api net security host wire state protocol client
-        consumers  | consumers api host wire storage protocol client
+        consumers  | consumers api host wire storage state protocol client
         jobs       | jobs consumers doctor usage api host wire state protocol client
         restarts   | restarts jobs consumers doctor services api host wire protocol client
         doctor     | doctor access api security host wire state protocol client

@@ -33,7 +33,7 @@ final class Connection implements AutoCloseable {
     static final int MAX_FRAME_BYTES = 9 << 20;
 
     /// If a read waits for new data, the daemon sends an empty reply after this time.
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+    static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     static final byte[] PREFACE = "RUMC".getBytes(StandardCharsets.US_ASCII);
 
@@ -269,6 +269,20 @@ final class Connection implements AutoCloseable {
         if (VersionExchange.isBeforeRelease06(versions.getDaemon())) {
             close();
             throw VersionExchange.lacks(feature, address);
+        }
+    }
+
+    /// Known after the first reply.
+    boolean isBeforeRelease07() {
+        return VersionExchange.isBeforeRelease07(versions.getDaemon());
+    }
+
+    /// Call this after the first reply. Closes the connection if an earlier daemon would ignore that the process is
+    /// temporary.
+    void requireSupport(ClientProcess process) {
+        if (process.isTemporary() && isBeforeRelease07()) {
+            close();
+            throw VersionExchange.lacks("temporary consumers and jobs", address);
         }
     }
 

@@ -19,9 +19,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ConsumerMessages {
 
+    /// See `ConsumerSignal` in client.proto.
+    public static final int MAX_UNTAKEN_BYTES = 1 << 20;
+
     private ConsumerMessages() {}
 
-    static ReadRequest.Builder toProtobuf(ConsumerOptions options, long connection) {
+    static ReadRequest.Builder toProtobuf(
+            ConsumerOptions options, ClientProcess process, long connection, boolean resumes) {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setAfter(options.from())
                 .setFollow(true)
@@ -30,14 +34,17 @@ public final class ConsumerMessages {
                 .setName(options.name())
                 .setFile(options.file())
                 .setExpiryMs(options.expiry().map(Duration::toMillis).orElse(0L))
-                .setConnection(connection);
+                .setConnection(connection)
+                .setProcess(process.toProtobuf())
+                .setResumes(resumes);
         return request;
     }
 
     static ClientRequest.Builder toProtobuf(
-            String consumer, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
+            String consumer, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
         AcknowledgeRequest.Builder request = AcknowledgeRequest.newBuilder()
                 .setConsumer(consumer)
+                .setProcess(process)
                 .setConnection(connection)
                 .setAwaitSave(awaitsSave);
         for (ConsumerAck each : batch) {
@@ -73,7 +80,7 @@ public final class ConsumerMessages {
                         each.getDescription(),
                         each.hasLag() ? OptionalLong.of(each.getLag()) : OptionalLong.empty(),
                         each.hasLastFailure() ? Optional.of(fromProtobuf(each.getLastFailure())) : Optional.empty(),
-                        expiry(each.getExpiryMs())))
+                        expiry(each.getExpiryMs(), each.getTemporary())))
                 .toList();
     }
 
@@ -92,8 +99,10 @@ public final class ConsumerMessages {
     }
 
     /// @param millis 0 for none
-    public static Optional<Duration> expiry(long millis) {
-        return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    public static Optional<Duration> expiry(long millis, boolean isTemporary) {
+        return millis == 0 && !isTemporary
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(isTemporary ? 0 : millis));
     }
 
     public static ConsumerStatus.State state(String label) {

@@ -14,16 +14,20 @@ import org.jspecify.annotations.NullMarked;
 /// @param name 1 to 64 of `A-Z a-z 0-9 . _ -`, and not only dots
 /// @param topics the client needs the right `read` for all of them
 /// @param from where a new consumer starts: `now`, `start` or a cursor. An existing one ignores it
-/// @param expiry the daemon removes the consumer when it has been stopped for this time: 1 s to 36,500 days
+/// @param expiry the daemon removes the consumer when it has been stopped for this time: 1 s to 36,500 days, or zero
+///     for a [#temporary] one
 /// @param file the job file of `rumor apply` that defines the consumer; empty for any other consumer
 @NullMarked
 public record ConsumerOptions(String name, TopicPatterns topics, String from, Optional<Duration> expiry, String file) {
 
-    /// The maximum number of consumers of one daemon.
+    /// The maximum number of durable consumers of one daemon.
     public static final int MAX_PER_DAEMON = 128;
 
-    /// The maximum number of consumers that one client name has on one daemon.
+    /// The maximum number of durable consumers that one client name has on one daemon.
     public static final int MAX_PER_CLIENT = 64;
+
+    /// The maximum number of temporary consumers of one daemon. Each process counts.
+    public static final int MAX_TEMPORARY = 512;
 
     private static final int MAX_PATH_CHARACTERS = 4_096;
 
@@ -32,7 +36,7 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
         checkName(name);
         Arguments.required(topics, "topics");
         Arguments.required(from, "from");
-        Arguments.required(expiry, "expiry").ifPresent(ConsumerOptions::checkExpiry);
+        Arguments.required(expiry, "expiry").filter(time -> !time.isZero()).ifPresent(ConsumerOptions::checkExpiry);
         if (Arguments.required(file, "file").length() > MAX_PATH_CHARACTERS) {
             throw new IllegalArgumentException("the path of a job file has at most 4,096 characters");
         }
@@ -75,6 +79,17 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
     }
 
     public ConsumerOptions expiry(Duration time) {
-        return new ConsumerOptions(name, topics, from, Optional.of(Arguments.required(time, "time")), file);
+        checkExpiry(Arguments.required(time, "time"));
+        return new ConsumerOptions(name, topics, from, Optional.of(time), file);
+    }
+
+    /// A consumer that belongs to one [RecordConsumer], and ends with it. Many processes can use its name at once, and
+    /// each gets all records. It needs the cluster version 0.7.
+    public ConsumerOptions temporary() {
+        return new ConsumerOptions(name, topics, from, Optional.of(Duration.ZERO), file);
+    }
+
+    public boolean isTemporary() {
+        return expiry.filter(Duration::isZero).isPresent();
     }
 }

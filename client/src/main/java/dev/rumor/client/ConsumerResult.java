@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The result of one consumer for one record.
 ///
+/// @param host empty in a result that says that the daemon may not know all consumers
 /// @param description the state for people, such as `failing: exit code 1` or `stopped for 2 h`
 /// @param reply empty if the consumer gave none, if its daemon has dropped it, or if the client may not read the topic
 @NullMarked

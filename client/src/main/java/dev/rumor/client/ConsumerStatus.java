@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param client the name of the client to which it belongs
 /// @param description the state for people, such as `stopped for 2 h`
 /// @param lag the number of records and gaps that it has not acknowledged; empty if its host has not answered
+/// @param expiry see [ConsumerOptions]
 @NullMarked
 public record ConsumerStatus(
         String host,
@@ -28,7 +29,7 @@ public record ConsumerStatus(
     /// Later releases can add states, so a `switch` needs a `default`.
     public enum State {
         RUNNING,
-        /// Records have waited for a minute, and the consumer has acknowledged none.
+        /// A record has waited for a minute.
         STUCK,
         /// Its last attempt has failed.
         FAILING,
@@ -47,5 +48,9 @@ public record ConsumerStatus(
     /// Whether the consumer is stuck, failing, or stopped while records wait for it.
     public boolean needsAttention() {
         return state == State.STUCK || state == State.FAILING || state == State.STOPPED && lag.orElse(0) > 0;
+    }
+
+    public boolean isTemporary() {
+        return expiry.filter(Duration::isZero).isPresent();
     }
 }

@@ -35,7 +35,11 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
     }
 
     public static int hosts(List<ConsumerResult> results) {
-        return (int) results.stream().map(ConsumerResult::host).distinct().count();
+        return (int) results.stream()
+                .map(ConsumerResult::host)
+                .filter(host -> !host.isEmpty())
+                .distinct()
+                .count();
     }
 
     /// The number of hosts on which each consumer has handled the record.

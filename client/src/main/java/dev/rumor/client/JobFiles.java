@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param path the absolute path of a job file, or of a directory of them
 @NullMarked
-public record JobFiles(String path, List<Definition> definitions) {
+public record JobFiles(String path, List<Definition> definitions, ClientProcess process) {
 
     public static final int MAX_DEFINITIONS = 4_096;
 
@@ -23,7 +23,8 @@ public record JobFiles(String path, List<Definition> definitions) {
         }
     }
 
-    /// Whether a job came from these files, and none of them defines it any more.
+    /// Whether a durable job came from these files, and none of them defines it any more. In a temporary process, they
+    /// define no durable one.
     public boolean lacksJob(String file, String directory) {
         return lacks(file, each -> each.directory().equals(Optional.of(directory)));
     }
@@ -33,11 +34,20 @@ public record JobFiles(String path, List<Definition> definitions) {
         return lacks(file, Definition::isHandler);
     }
 
+    /// For a temporary job or handler of this process.
+    public boolean defines(String file, boolean isHandler) {
+        String name = file.substring(file.lastIndexOf('/') + 1);
+        return definitions.stream()
+                .anyMatch(each ->
+                        each.file().endsWith("/" + name) && (each.isInvalid() || each.isHandler() == isHandler));
+    }
+
     private boolean lacks(String file, Predicate<Definition> isSame) {
         String parent = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         return !file.isEmpty()
                 && (file.equals(path) || parent.equals(path))
                 && definitions.stream()
-                        .noneMatch(each -> each.file().equals(file) && (each.isInvalid() || isSame.test(each)));
+                        .noneMatch(each -> each.file().equals(file)
+                                && (each.isInvalid() || !process.isTemporary() && isSame.test(each)));
     }
 }

@@ -33,7 +33,8 @@ public final class JobMessages {
                 .setBehind(job.result().isBehind())
                 .setOmitsInstances(job.result().omitsInstances())
                 .setActivity(job.activity().kind().label())
-                .setActivityText(job.activity().text());
+                .setActivityText(job.activity().text())
+                .setProcess(job.process().toProtobuf());
         job.pacing().map(JobMessages::toProtobuf).ifPresent(report::setPacing);
         job.result()
                 .installed()
@@ -93,7 +94,9 @@ public final class JobMessages {
     }
 
     static RetainJobsRequest toProtobuf(JobFiles files) {
-        RetainJobsRequest.Builder request = RetainJobsRequest.newBuilder().setPath(files.path());
+        RetainJobsRequest.Builder request = RetainJobsRequest.newBuilder()
+                .setPath(files.path())
+                .setProcess(files.process().toProtobuf());
         for (JobFiles.Definition each : files.definitions()) {
             RetainJobsRequest.Job.Builder job =
                     request.addJobsBuilder().setFile(each.file()).setHandler(each.isHandler());

@@ -20,7 +20,8 @@ public record JobReport(
         List<String> signers,
         Result result,
         Optional<Pacing> pacing,
-        Activity activity) {
+        Activity activity,
+        ClientProcess process) {
 
     /// The limit for the prefixes, and for the signers.
     public static final int MAX_ITEMS = 256;
@@ -70,7 +71,7 @@ public record JobReport(
 
     /// For an idle job without turns.
     public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
-        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
+        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE, ClientProcess.UNKNOWN);
     }
 
     public JobReport with(Result newest) {
@@ -78,6 +79,6 @@ public record JobReport(
     }
 
     public JobReport with(Result newest, Activity current) {
-        return new JobReport(file, directory, prefixes, signers, newest, pacing, current);
+        return new JobReport(file, directory, prefixes, signers, newest, pacing, current, process);
     }
 }

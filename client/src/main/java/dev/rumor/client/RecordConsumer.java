@@ -56,16 +56,16 @@ public interface RecordConsumer extends Iterator<ReadEvent>, AutoCloseable {
     /// Waits for the daemon, and returns whether it has saved all acknowledgements of the current connection.
     boolean flush();
 
-    /// Returns false when an acknowledgement or a [#flush] has found the connection lost. Stop repeating the current
-    /// event then, and call [#hasNext].
+    /// Returns false when the connection is known to be lost. Stop repeating the current event then, and call
+    /// [#hasNext].
     ///
-    /// @throws RumorException as [#hasNext], if they have found the consumer taken over or removed
+    /// @throws RumorException as [#hasNext], if the consumer is known to be taken over or removed
     boolean isConnected();
 
     /// See [Subscription#onContactChange].
     void onContactChange(Consumer<Optional<Duration>> listener);
 
-    /// Flushes and disconnects. The daemon keeps the consumer, and its new records.
+    /// Flushes and disconnects. The daemon keeps a durable consumer, and its new records. A temporary one ends.
     @Override
     void close();
 }

@@ -50,10 +50,7 @@ final class RecordReader implements AutoCloseable {
         if (contact.hasListener()) {
             connection.requireRelease06("reports of its contact");
         }
-        return start(connection, request, contact);
-    }
 
-    static RecordReader start(Connection connection, ReadRequest.Builder request, ContactChanges contact) {
         connection.start(ClientRequest.newBuilder().setRead(request.setCursorSuffixes(true)));
         return new RecordReader(connection, request, contact);
     }
@@ -100,7 +97,11 @@ final class RecordReader implements AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        ReadEvent step = events.next();
+        return pass(position, events.next(), allowsSuffix);
+    }
+
+    /// Advances the position, and returns the event with its cursor.
+    static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
         String cursor = position.pass(step.cursor(), allowsSuffix);
         return step instanceof ReadEvent.Received received
                 ? new ReadEvent.Received(received.record(), cursor)

@@ -1,99 +1,109 @@
 package dev.rumor.client;
 
 import dev.rumor.client.wire.ContactChanges;
-import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A consumer of a daemon. It reads on one connection, and acknowledges on another one, so that unread records cannot
-/// delay an acknowledgement.
+/// A consumer of a daemon. A thread of its own receives and reconnects. The application takes its results in their
+/// order, so listeners and the log run on the thread that reads.
 @NullMarked
 final class RemoteConsumer implements RecordConsumer {
 
-    private record Link(RecordReader reader, PendingRequests requests, Acknowledger acknowledger)
-            implements AutoCloseable {
-
-        @Override
-        public void close() {
-            reader.close();
-            requests.close();
-        }
-    }
-
     private final ConsumerOptions options;
+    private final ClientProcess process;
     private final ConnectOptions connect;
     private final ContactChanges contact = new ContactChanges();
-    private final Reconnector<Link> reconnector;
+    private final Reconnector<ConsumerLink> reconnector;
 
-    RemoteConsumer(ConsumerOptions options, Address node, ConnectOptions connect, Consumer<String> log) {
-        this.options = Arguments.required(options, "options");
+    /// What the receiving thread leaves for [#hasNext]. The daemon limits the records among them.
+    private final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
+
+    private final Semaphore reconnects = new Semaphore(0);
+
+    /// The link whose events the application gets. The receiving thread can have a newer one.
+    private volatile ConsumerLink link;
+
+    /// Null until a step has reported the end of the receiving thread.
+    private @Nullable RuntimeException failure;
+
+    RemoteConsumer(
+            ConsumerOptions options,
+            ClientProcess process,
+            Address node,
+            ConnectOptions connect,
+            Consumer<String> log) {
+        this.options = options;
+        this.process = process;
         this.connect = connect;
-        this.reconnector = new Reconnector<>(List.of(node), connect, ClientIdentity.UNNAMED, log, this::start);
+        Consumer<String> logInOrder = log == null ? null : text -> steps.add(() -> log.accept(text));
+        this.reconnector = new Reconnector<>(List.of(node), connect, ClientIdentity.UNNAMED, logInOrder, this::start);
         reconnector.open();
+        this.link = reconnector.current();
+        Thread receiver = new Thread(this::receiveAll, "rumor-consumer");
+        receiver.setDaemon(true);
+        receiver.start();
     }
 
-    /// An ephemeral daemon forgets its consumers when it restarts, so each later request states the position.
-    private Link start(Connection connection) {
-        Link previous = reconnector.current();
-        String from = options.from();
-        if (previous != null) {
-            previous.close();
-            from = previous.acknowledger.rewind(previous.reader.cursor());
-        }
-        connection.requireRelease06("consumers");
-        long number = ThreadLocalRandom.current().nextLong() | 1;
-        RecordReader reader =
-                RecordReader.start(connection, ConsumerMessages.toProtobuf(options.from(from), number), contact);
-        reader.receive();
+    /// A daemon can forget a consumer, so each later request states the position.
+    private ConsumerLink start(Connection connection) {
+        ConsumerLink previous = reconnector.current();
+        ConsumerOptions request = previous == null ? options : options.from(previous.rewind());
+        return new ConsumerLink(connection, request, process, previous != null, connect, contact);
+    }
+
+    private void receiveAll() {
         try {
-            PendingRequests requests =
-                    new PendingRequests(Connection.open(connection.address(), connect, ClientIdentity.UNNAMED)).start();
-            Acknowledger.Sender sender = (batch, awaitsSave) -> requests.send(
-                            ConsumerMessages.toProtobuf(options.name(), number, batch, awaitsSave),
-                            RequestLimits.MAX_WAIT)
-                    .thenApply(reply -> Connection.checkReply(reply, ClientReply.AnsweredCase.ACKNOWLEDGE)
-                            .getAcknowledge()
-                            .getSaved());
-            return new Link(reader, requests, new Acknowledger(sender, RumorClient.CALLBACKS, reader::close));
-        } catch (RumorException failed) {
-            reader.close();
-            throw failed;
+            reconnector.call(this::receive);
+        } catch (RuntimeException | Error ended) {
+            reconnector.current().close();
+            steps.add(() -> failure = ended instanceof RuntimeException known
+                    ? known
+                    : RumorException.failed("the client failed: " + ended));
+        }
+    }
+
+    /// A temporary consumer reconnects at once, because its daemon forgets a silent one. A durable one waits until the
+    /// application reads again, so that an abandoned object does not take the consumer from another process.
+    private boolean receive(ConsumerLink newest) {
+        steps.add(() -> link = newest);
+        RumorException reason = newest.receive(batch -> steps.add(() -> loadIfIntact(newest, batch)));
+        if (!process.isTemporary() && reason.isTemporary()) {
+            steps.add(reconnects::release);
+            reconnects.acquireUninterruptibly();
+        }
+        throw reason;
+    }
+
+    /// The remaining events of a broken link are dropped, because the daemon would not learn of their outcome.
+    private static void loadIfIntact(ConsumerLink source, ClientReply batch) {
+        if (!source.isBroken()) {
+            source.load(batch);
         }
     }
 
     @Override
     public boolean hasNext() {
-        return reconnector.call(link -> {
-            checkAcknowledgements(link);
-            try {
-                return link.reader.hasNext();
-            } catch (RumorException failed) {
-                checkAcknowledgements(link);
-                throw failed;
+        while (!reconnector.isClosed() && !isReady()) {
+            if (failure != null) {
+                throw failure;
             }
-        });
-    }
-
-    /// The remaining events of a failed link are dropped, because the daemon would not learn of their outcome.
-    private static void checkAcknowledgements(Link link) {
-        Throwable failure = link.acknowledger.failure();
-        throwIfEnded(failure);
-        if (failure != null) {
-            throw RumorException.refused(ErrorCode.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()), 0, true);
+            try {
+                steps.take().run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw RumorException.failed("interrupted while waiting for a record");
+            }
         }
-    }
-
-    private static void throwIfEnded(@Nullable Throwable failure) {
-        if (failure instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED) {
-            throw known;
-        }
+        return !reconnector.isClosed();
     }
 
     @Override
@@ -108,34 +118,31 @@ final class RemoteConsumer implements RecordConsumer {
 
     private ReadEvent next(boolean allowsSuffix) {
         // An event that `hasNext` has promised is returned, even if the link has failed or was closed since.
-        if (!reconnector.current().reader.isReady() && !hasNext()) {
+        if (!link.hasEvent() && !hasNext()) {
             throw new NoSuchElementException();
         }
-        Link link = reconnector.current();
-        return link.acknowledger.delivered(link.reader.next(allowsSuffix));
+        return link.next(allowsSuffix);
     }
 
     @Override
     public boolean isReady() {
-        Link link = reconnector.current();
-        return !reconnector.isClosed() && link.acknowledger.failure() == null && link.reader.isReady();
+        return !link.isBroken() && link.hasEvent();
     }
 
     @Override
     public boolean isConnected() {
-        Throwable failure = reconnector.current().acknowledger.failure();
-        throwIfEnded(failure);
-        return failure == null && !reconnector.isClosed();
+        link.throwIfEnded();
+        return !link.isBroken();
     }
 
     @Override
     public void acknowledge(ReadEvent event, Outcome outcome) {
-        reconnector.current().acknowledger.acknowledge(event, outcome);
+        link.acknowledger.acknowledge(event, outcome);
     }
 
     @Override
     public boolean flush() {
-        return reconnector.current().acknowledger.flush();
+        return link.acknowledger.flush();
     }
 
     @Override
@@ -147,6 +154,9 @@ final class RemoteConsumer implements RecordConsumer {
     public void close() {
         flush();
         reconnector.close();
+        link.close();
         reconnector.current().close();
+        reconnects.release();
+        steps.add(() -> {});
     }
 }

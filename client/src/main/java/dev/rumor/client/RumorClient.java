@@ -22,6 +22,7 @@ import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetReply;
 import dev.rumor.proto.client.v2.GetRequest;
+import dev.rumor.proto.client.v2.HandlingRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
@@ -94,6 +95,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private boolean daemonStopsSequence;
 
     private volatile boolean knowsConsumers;
+    private volatile boolean hasRelease07;
 
     private RumorClient(Address address, ConnectOptions options, ClientIdentity identity) {
         this.address = address;
@@ -341,7 +343,22 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// @param log is called with a message when the connection is lost, and when the consumer continues
     public RecordConsumer consume(ConsumerOptions options, Consumer<String> log) {
-        return new RemoteConsumer(options, address, this.options, log);
+        return consume(
+                options,
+                ClientProcess.create("", Arguments.required(options, "options").isTemporary()),
+                log);
+    }
+
+    /// For a sidecar. This method is internal, and can change in any release.
+    public RecordConsumer consume(ConsumerOptions options, ClientProcess process, Consumer<String> log) {
+        return new RemoteConsumer(options, process, address, this.options, log);
+    }
+
+    /// Says that a sidecar stops in good order. This method is internal, and can change in any release.
+    public void endProcess(ClientProcess process) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getEndProcessBuilder().setProcess(process.id());
+        consumerRequest(request, AnsweredCase.END_PROCESS);
     }
 
     /// Broadcasts one record, and waits until each consumer of its topic has handled it, or cannot handle it any more.
@@ -373,14 +390,47 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this broadcast
     public Handling handling(RecordId id) {
-        ClientRequest.Builder request = ClientRequest.newBuilder();
-        request.getHandlingBuilder()
-                .setOrigin(Arguments.required(id, "id").origin())
-                .setNumber(id.number());
-        return new Handling(
-                id,
-                ConsumerMessages.fromProtobuf(
-                        consumerRequest(request, AnsweredCase.HANDLING).getHandling()));
+        return handling(id, HandlingRequest.newBuilder());
+    }
+
+    /// Waits like [#broadcastHandled] for a record that is stored already. For a write of keys, it waits for their
+    /// jobs.
+    ///
+    /// @param within 1 ms to 24 h
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this record
+    public Handling awaitHandling(RecordId id, Duration within) {
+        return awaitHandling(id, HandlingRequest.newBuilder(), within);
+    }
+
+    /// This method is internal, and can change in any release.
+    public Handling awaitHandling(SentRecord sent, Duration within) {
+        return awaitHandling(
+                sent.id(), HandlingRequest.newBuilder().setTopic(sent.topic()).setChecksum(sent.checksum()), within);
+    }
+
+    private Handling awaitHandling(RecordId id, HandlingRequest.Builder request, Duration within) {
+        request.setWithinMs(Math.toIntExact(Wait.all(within).within().toMillis()));
+        requireRelease07("a wait for a stored record");
+        return handling(id, request);
+    }
+
+    /// Call this before a request with fields that an earlier daemon would ignore.
+    private void requireRelease07(String feature) {
+        hasRelease07 =
+                hasRelease07 || !VersionExchange.isBeforeRelease07(versions().daemon());
+        if (!hasRelease07) {
+            throw VersionExchange.lacks(feature, address);
+        }
+    }
+
+    private Handling handling(RecordId id, HandlingRequest.Builder asked) {
+        ClientRequest.Builder request = ClientRequest.newBuilder()
+                .setHandling(
+                        asked.setOrigin(Arguments.required(id, "id").origin()).setNumber(id.number()));
+        Duration limit = RequestLimits.MAX_WAIT.plusMillis(asked.getWithinMs());
+        ClientReply reply =
+                VersionExchange.requiring("consumers", address, () -> request(request, limit, AnsweredCase.HANDLING));
+        return new Handling(id, ConsumerMessages.fromProtobuf(reply.getHandling()));
     }
 
     /// Returns the consumers of the topics that this client may read or write, sorted by host and name.
@@ -406,6 +456,18 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return List.copyOf(consumerRequest(request, AnsweredCase.REMOVE_CONSUMER)
                 .getRemoveConsumer()
                 .getHostsList());
+    }
+
+    /// Ends the findings about the failed and lost records of a consumer of this client, or as an admin of any
+    /// consumer.
+    /// Returns the members that had such findings, and fails if one can still have them.
+    ///
+    /// @param host as in [#consumers]
+    public List<String> dismissFailures(String name, String host) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getDismissBuilder().setName(Arguments.required(name, "name")).setHost(Arguments.required(host, "host"));
+        return List.copyOf(
+                consumerRequest(request, AnsweredCase.DISMISS).getDismiss().getHostsList());
     }
 
     /// Returns the jobs of `rumor apply` whose keys this client may get or set, sorted by host and name.
@@ -446,7 +508,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     /// Makes the daemon forget the jobs of this client that these files no longer define. Returns false if one of them
-    /// is still connected, and so remains. This method is internal, and can change in any release.
+    /// may still run, and so remains. This method is internal, and can change in any release.
     public boolean retainJobs(JobFiles files) {
         ClientRequest.Builder request = ClientRequest.newBuilder().setRetainJobs(JobMessages.toProtobuf(files));
         return consumerRequest(request, AnsweredCase.RETAIN_JOBS)

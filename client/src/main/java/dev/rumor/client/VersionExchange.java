@@ -79,6 +79,10 @@ final class VersionExchange {
         return version.isEmpty() || version.matches("0\\.[0-5]\\..*");
     }
 
+    static boolean isBeforeRelease07(String version) {
+        return isBeforeRelease06(version) || version.startsWith("0.6.");
+    }
+
     /// @throws RumorException if the daemon does not know jobs. It is temporary, so that a watch tries the next node
     static LocalHost host(Address daemon, VersionsReply reply) {
         if (!reply.hasHost()) {

@@ -124,6 +124,7 @@ public final class WatchReporter implements AutoCloseable {
     private void connected(Connection opened) {
         connection = null;
         opened.awaitVersions();
+        Optional.ofNullable(job).map(JobReport::process).ifPresent(opened::requireSupport);
         if (!opened.isBeforeRelease05()) {
             send(opened);
             connection = opened;

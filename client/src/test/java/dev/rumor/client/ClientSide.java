@@ -115,13 +115,14 @@ public final class ClientSide {
                 CatalogMessages.instances(reply), CatalogMessages.members(reply), reply.getComplete(), reply.getEnd());
     }
 
-    public static ReadRequest.Builder encode(ConsumerOptions options, long connection) {
-        return ConsumerMessages.toProtobuf(options, connection);
+    public static ReadRequest.Builder encode(
+            ConsumerOptions options, ClientProcess process, long connection, boolean resumes) {
+        return ConsumerMessages.toProtobuf(options, process, connection, resumes);
     }
 
     public static AcknowledgeRequest encode(
-            String consumer, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
-        return ConsumerMessages.toProtobuf(consumer, connection, batch, awaitsSave)
+            String consumer, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
+        return ConsumerMessages.toProtobuf(consumer, process, connection, batch, awaitsSave)
                 .getAcknowledge();
     }
 

@@ -21,7 +21,13 @@ public sealed interface ApiResponse {
     /// A response that is written in chunks.
     ///
     /// @param isEndless whether it continues until the client disconnects. All other responses are lists, which end
-    record Streamed(String type, StreamedBody body, boolean isEndless) implements ApiResponse {
+    /// @param headers as in [Full]
+    record Streamed(String type, StreamedBody body, boolean isEndless, Map<String, String> headers)
+            implements ApiResponse {
+
+        public Streamed(String type, StreamedBody body, boolean isEndless) {
+            this(type, body, isEndless, Map.of());
+        }
 
         public Streamed(String type, StreamedBody body) {
             this(type, body, type.equals(EVENT_STREAM));

@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
+import dev.rumor.net.CloseDetector;
 import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One connection. It serves one request at a time, on the HTTP event loop. A client has a limited time to complete
@@ -122,6 +124,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
 
     private CompletableFuture<?> awaited;
     private ResponseStream stream;
+    private @Nullable CloseDetector closeDetector;
 
     /// From the end of a request until the socket has accepted its response.
     private boolean isAnswering;
@@ -153,6 +156,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         deadline.stopTimer();
+        if (stream != null && closeDetector != null && closeDetector.isClosedByOtherSide(channel)) {
+            stream.closedByClient();
+        }
         ignoreInput();
         endRequest();
         closeStream();
@@ -576,6 +582,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             resetOnClose(!response.isEndless());
             // The scheduler of events writes comments, which only their format has.
             StreamScheduler scheduler = response.type().equals(ApiResponse.EVENT_STREAM) ? server.events : server.lists;
+            closeDetector = CloseDetector.addTo(channel);
             stream = new ResponseStream(channel, this, response.body(), scheduler, server.limits.unsent());
             scheduler.start(stream);
             writeHead(Responses.streamHead(response, isHttp11));

@@ -207,6 +207,10 @@ final class ResponseStream {
         }
     }
 
+    void closedByClient() {
+        body.closedByClient();
+    }
+
     void close() {
         if (!isClosed) {
             isClosed = true;

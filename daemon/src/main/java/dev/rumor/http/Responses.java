@@ -53,6 +53,7 @@ final class Responses {
 
     static HttpResponse streamHead(ApiResponse.Streamed response, boolean isChunked) {
         HttpHeaders headers = commonHeaders(response.type());
+        response.headers().forEach(headers::add);
         if (isChunked) {
             headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         }

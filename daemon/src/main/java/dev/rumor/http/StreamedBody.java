@@ -24,6 +24,9 @@ public interface StreamedBody {
         return true;
     }
 
+    /// Precedes [#close] if the side of the client has closed the connection.
+    default void closedByClient() {}
+
     /// Called once, also if no part was requested.
     default void close() {}
 

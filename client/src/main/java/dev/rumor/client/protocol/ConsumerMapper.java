@@ -38,7 +38,9 @@ public final class ConsumerMapper {
                 request.getConsumer().getName(),
                 topics(request),
                 request.getAfter(),
-                ConsumerMessages.expiry(request.getConsumer().getExpiryMs()),
+                ConsumerMessages.expiry(
+                        request.getConsumer().getExpiryMs(),
+                        request.getConsumer().getProcess().getTemporary()),
                 request.getConsumer().getFile());
     }
 
@@ -72,7 +74,8 @@ public final class ConsumerMapper {
                     .addAllTopics(each.topics())
                     .setState(each.state().label())
                     .setDescription(each.description())
-                    .setExpiryMs(each.expiry().map(Duration::toMillis).orElse(0L));
+                    .setExpiryMs(each.expiry().map(Duration::toMillis).orElse(0L))
+                    .setTemporary(each.isTemporary());
             each.lag().ifPresent(status::setLag);
             each.lastFailure().map(ConsumerMapper::toProtobuf).ifPresent(status::setLastFailure);
         }

@@ -1,5 +1,6 @@
 package dev.rumor.client.protocol;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
@@ -42,7 +43,8 @@ public final class JobMapper {
                         report.getBehind(),
                         report.getOmitsInstances()),
                 validPacing(report.getPacing()),
-                activity(report));
+                activity(report),
+                ClientProcess.fromProtobuf(report.getProcess()));
     }
 
     private static JobReport.Activity activity(dev.rumor.proto.client.v2.JobReport report) {
@@ -107,7 +109,8 @@ public final class JobMapper {
                                 each.getFile(),
                                 Optional.of(each.getDirectory()).filter(any -> each.hasDirectory()),
                                 each.getHandler()))
-                        .toList());
+                        .toList(),
+                ClientProcess.fromProtobuf(request.getProcess()));
     }
 
     public static JobsReply toProtobuf(List<JobStatus> jobs) {

@@ -5,7 +5,10 @@ import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.SentRecord;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,10 +17,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Consumers {
 
-    /// Creates, changes or continues a consumer of this node, and ends its previous stream.
-    ///
-    /// @param connection a random number for [#acknowledge], or 0
-    CompletableFuture<ConsumerStream> open(ConsumerOptions options, long connection);
+    /// Creates, changes or continues a consumer of this node, and ends its previous stream. Each process has a
+    /// temporary
+    /// consumer of its own.
+    CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection);
 
     /// Applies the entries in their order, up to the first one that fails. The stream may have ended since it
     /// has delivered their records. The number of its last record stands for a whole gap. A repeated entry is
@@ -26,13 +29,20 @@ public interface Consumers {
     /// Fails with [ErrorCode#NOT_KNOWN] if the newest stream has not delivered a record, and with
     /// [ErrorCode#CONDITION_FAILED] if an earlier record of its origin is not acknowledged.
     ///
+    /// @param process of the newest stream. A durable consumer also accepts 0
     /// @param connection unless it is 0, the request also fails with [ErrorCode#CONDITION_FAILED] if the
     ///     consumer does not exist, or its newest stream has another number
     /// @return whether the position is on the disk; always false without `awaitsSave`
-    CompletableFuture<Boolean> acknowledge(String name, long connection, List<ConsumerAck> batch, boolean awaitsSave);
+    CompletableFuture<Boolean> acknowledge(
+            String name, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave);
 
     /// Needs the right to read or write the topic. A write of keys has no consumers.
     CompletableFuture<Handling> handling(RecordId id);
+
+    /// Waits like [Session#broadcastHandled] for a stored record. For a write of keys, it waits like [Jobs#await].
+    ///
+    /// @param sent describes the record if the log has deleted it
+    CompletableFuture<Handling> await(RecordId id, Optional<SentRecord> sent, Duration within);
 
     /// Returns the consumers of this client, and those of the topics that it may read or write.
     CompletableFuture<List<ConsumerStatus>> list(String host);
@@ -42,4 +52,10 @@ public interface Consumers {
     ///
     /// @param name can also be [dev.rumor.client.JobStatus#PREFIX] and the name of a stopped job
     CompletableFuture<List<String>> remove(String name, String host);
+
+    /// Ends the findings about the failed and lost records of a consumer, with the rights and the result of [#remove].
+    CompletableFuture<List<String>> dismiss(String name, String host);
+
+    /// A sidecar stops in good order, so the end of its connections is no crash. Its random id is its proof.
+    CompletableFuture<Boolean> endProcess(long process);
 }

@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.JobReport;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// One connection of a job to its node. Any thread can call these methods.
@@ -16,6 +17,11 @@ public interface JobConnection {
     /// The node has sent changes of keys, which the job can apply even after the end of this connection.
     void keysSent();
 
+    /// Completes when the members know the job, as far as the node can reach them. Call it after the first report. It
+    /// fails only for a temporary job that the node refuses.
+    CompletableFuture<Void> registered();
+
     /// @param reason why the node has ended the watch; empty if it has not
-    void close(String reason);
+    /// @param isByProgram whether the side of the job has closed the connection
+    void close(String reason, boolean isByProgram);
 }

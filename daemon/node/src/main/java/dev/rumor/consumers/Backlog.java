@@ -1,12 +1,17 @@
 package dev.rumor.consumers;
 
+import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the records that wait for a consumer which is stopped or behind. It also moves the position past other
 /// records, so that the log keeps nothing for a stopped consumer without work.
@@ -22,6 +27,8 @@ final class Backlog {
     /// How far the reader has come in the logs in which it is ahead of the position.
     private final Map<Origin, Long> reached = new HashMap<>();
 
+    private final CompletableFuture<Backlog> counted = new CompletableFuture<>();
+    private @Nullable RecordId last;
     private long found;
 
     /// @param reader starts at the position of the consumer
@@ -38,6 +45,9 @@ final class Backlog {
     void read(NodeLoop node) {
         node.tryPost(() -> reader.next(batch -> {
             add(batch);
+            if (reader.isAtEnd()) {
+                counted.complete(this);
+            }
             read(node);
         }));
     }
@@ -45,6 +55,7 @@ final class Backlog {
     private void add(RecordBatch batch) {
         ConsumerFeed.forEachRange(batch, (origin, first, last, isGap) -> {
             lastFound.put(origin, last);
+            this.last = ApiMapper.id(origin, last);
             found += isGap ? 1 : last - first + 1;
         });
         reached.putAll(reader.takeProgress());
@@ -60,6 +71,16 @@ final class Backlog {
             progress.pass(origin, number);
         }
         return hasNoWork;
+    }
+
+    /// Completes when the reader has passed the records that the node has now.
+    CompletableFuture<Backlog> counted() {
+        return counted;
+    }
+
+    /// The newest record that it has found.
+    Optional<RecordId> last() {
+        return Optional.ofNullable(last);
     }
 
     long count() {

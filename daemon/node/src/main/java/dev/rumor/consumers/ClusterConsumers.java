@@ -2,230 +2,206 @@ package dev.rumor.consumers;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Handling;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.Callback;
-import dev.rumor.host.NodeLoop;
+import dev.rumor.host.TypedQuestion;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.protocol.query.MemberQueries;
-import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.ConsumerCodec;
-import dev.rumor.wire.questions.ConsumerCodec.Listing;
-import dev.rumor.wire.questions.ConsumerCodec.Subject;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Asks the members about their consumers. The registry must be loaded. A method throws a [NodeException] if it cannot
-/// ask.
-public final class ClusterConsumers {
+/// Asks the members about their consumers, or about their jobs. The registry must be loaded. A method throws a
+/// [NodeException] if it cannot ask.
+///
+/// @param <T> the entry
+/// @param <S> the state that a member reports for an entry
+public final class ClusterConsumers<T extends ProgramEntry<T>, S> {
 
-    private static final int MAX_REQUESTS = 1_024;
+    /// The differences between consumers and jobs.
+    public interface Kind<T, S> {
 
-    record Parts(NodeLoop node, MemberQueries queries, ConsumerRegistry registry) {}
+        /// Distinguishes a consumer from an earlier one with the same name.
+        long id(Known<T> known);
 
-    private final Parts parts;
-    private final ConsumerAnswers own;
-    private final Set<HandlingWait> waits = new HashSet<>();
+        /// As in [ConsumerResult#name].
+        String name(Known<T> known);
 
-    /// Clients that only read must not take the room of broadcasts.
-    private final Semaphore broadcasts = new Semaphore(MAX_REQUESTS);
+        /// Whether a removal during a wait fails it.
+        boolean reportsRemoval();
 
-    private final Semaphore questions = new Semaphore(MAX_REQUESTS);
+        Question.Topic listingTopic();
 
-    ClusterConsumers(Parts parts, ConsumerAnswers own) {
+        /// @param removals the ids of the consumers that the hosts remove first
+        byte[] encodeListing(Set<String> hosts, List<Long> removals);
+
+        /// By the name of the entry.
+        Optional<Map<String, S>> decodeStates(byte[] answer);
+
+        /// The answer of this node. It fails if a removal is not complete.
+        CompletableFuture<Map<String, S>> listOwn(List<Long> removals);
+    }
+
+    /// @param state empty if the host has not reported it
+    /// @param silence describes that case
+    public record Listed<T, S>(String host, T entry, String name, Optional<S> state, String silence) {}
+
+    /// @param answered the hosts that have had a selected consumer
+    /// @param gone those of them that lack one now
+    public record Removed(List<String> answered, List<String> gone) {}
+
+    private final ConsumerRegistry.Parts parts;
+    private final ConsumerRegistry<T> registry;
+    private final Kind<T, S> kind;
+    private final Set<HandlingWait<T>> waits = new HashSet<>();
+
+    public ClusterConsumers(ConsumerRegistry.Parts parts, ConsumerRegistry<T> registry, Kind<T, S> kind) {
         this.parts = parts;
-        this.own = own;
+        this.registry = registry;
+        this.kind = kind;
     }
 
-    /// Counts a request until it ends. Call this first, on any thread.
-    public void admit(CompletableFuture<?> request, boolean isBroadcast) {
-        Semaphore room = isBroadcast ? broadcasts : questions;
-        if (!room.tryAcquire()) {
-            throw new NodeException(
-                    ErrorCode.OVERLOADED,
-                    "too many " + (isBroadcast ? "broadcasts" : "requests")
-                            + " are waiting for consumers: the limit is " + MAX_REQUESTS);
-        }
-        request.whenComplete((_, _) -> room.release());
-    }
-
-    private MemberList membersToAsk() {
-        return MemberList.of(parts.queries()).requireRelease06();
-    }
-
-    /// The entries of a removed member can remain for a while, so only those of members count.
-    private Stream<KnownConsumer> consumersOf(Collection<String> hosts) {
-        return hosts.stream().flatMap(host -> parts.registry().of(host).values().stream());
+    public MemberList members() {
+        return MemberList.of(parts.queries());
     }
 
     // --- results
 
-    /// The consumers for which a broadcast with this topic has to wait.
-    public List<KnownConsumer> beforeBroadcast(String topic) {
-        return consumersOf(membersToAsk().byName().keySet())
-                .filter(each -> each.entry().topics().matches(topic))
-                .toList();
-    }
-
     /// @param deadline in the time of [System#nanoTime]
     /// @return a task that stops waiting without a result
-    public Runnable await(Subject record, List<KnownConsumer> known, long deadline, Consumer<Handling> done) {
-        return start(record, known, wait -> wait.askUntil(deadline), wait -> done.accept(wait.report((_, _) -> true)));
+    public Runnable await(Awaited<T> awaited, long deadline, Consumer<List<ConsumerResult>> done) {
+        return start(new HandlingWait<>(parts, registry, kind, awaited, deadline, false), done);
     }
 
     /// Reports the present results of the consumers that existed at the broadcast, and still do. If a host is
     /// silent, the times of its consumer and of the record decide which of them came first.
     ///
     /// @return as [#await]
-    public Runnable examine(Subject record, long recordMillis, Consumer<Handling> done) {
-        BiPredicate<KnownConsumer, Optional<ConsumerCodec.Result>> isShown = (consumer, answer) -> answer.map(
-                        result -> !result.beganLater() && result.state() != ConsumerResult.State.REMOVED)
-                .orElse(consumer.beganMillis() <= recordMillis);
-        return start(
-                record,
-                beforeBroadcast(record.topic()),
-                HandlingWait::askOnce,
-                wait -> done.accept(wait.report(isShown)));
+    public Runnable examine(Awaited<T> awaited, Consumer<List<ConsumerResult>> done) {
+        long deadline = System.nanoTime() + MemberQueries.MAX_WAIT.toNanos();
+        return start(new HandlingWait<>(parts, registry, kind, awaited, deadline, true), done);
     }
 
-    private Runnable start(
-            Subject record, List<KnownConsumer> known, Consumer<HandlingWait> ask, Consumer<HandlingWait> done) {
-        HandlingWait wait = new HandlingWait(parts, record, known, ended -> {
-            waits.remove(ended);
-            done.accept(ended);
-        });
+    private Runnable start(HandlingWait<T> wait, Consumer<List<ConsumerResult>> done) {
         waits.add(wait);
-        // The caller can run while the node handles an event.
-        parts.node().tryPost(() -> ask.accept(wait));
-        return () -> {
-            waits.remove(wait);
-            wait.cancel();
-        };
+        CompletableFuture<List<ConsumerResult>> results = wait.start();
+        results.whenComplete((_, _) -> waits.remove(wait)).thenAccept(done);
+        return () -> results.cancel(false);
     }
 
-    void close() {
+    public void close() {
         List.copyOf(waits).forEach(HandlingWait::end);
     }
 
     // --- lists and removals
 
-    private String self() {
-        return parts.queries().self().name();
-    }
-
-    /// See [dev.rumor.api.Consumers] for `host`.
-    private List<KnownConsumer> select(String host) {
-        if (host.isEmpty() || host.equals(self())) {
-            return consumersOf(List.of(self())).toList();
-        }
-        MemberList members = membersToAsk();
-        if (!host.equals(Listing.ALL_HOSTS) && !members.contains(host)) {
+    /// See [dev.rumor.api.Consumers] for `host`. A host that is restarting has no member, but still has consumers.
+    public Predicate<String> selectHosts(String host, MemberList members) {
+        if (host.equals(ConsumerCodec.Listing.ALL_HOSTS)) {
+            return _ -> true;
+        } else if (host.isEmpty() || host.equals(parts.name())) {
+            return parts.name()::equals;
+        } else if (!members.contains(host)
+                && registry.counting(members).noneMatch(each -> each.host().equals(host))) {
             throw new NodeException(ErrorCode.NOT_KNOWN, "no member has the name " + MalformedException.quote(host));
         }
-        return consumersOf(host.equals(Listing.ALL_HOSTS) ? members.byName().keySet() : List.of(host))
+        return host::equals;
+    }
+
+    private List<Known<T>> select(String host, Predicate<Known<T>> isSelected) {
+        MemberList members = members();
+        Predicate<String> hosts = selectHosts(host, members);
+        return registry.counting(members)
+                .filter(each -> hosts.test(each.host()) && isSelected.test(each))
                 .toList();
     }
 
-    public void list(String host, Predicate<ConsumerEntry> isVisible, Consumer<List<ConsumerStatus>> done) {
-        List<KnownConsumer> known = select(host).stream()
-                .filter(each -> isVisible.test(each.entry()))
-                .toList();
+    /// Leaves out the consumers that their hosts have removed meanwhile.
+    public void list(String host, Predicate<T> isVisible, Consumer<List<Listed<T, S>>> done) {
+        List<Known<T>> known = select(host, each -> isVisible.test(each.entry()));
         ask(known, List.of(), answers -> {
-            MemberList members = MemberList.of(parts.queries());
-            done.accept(known.stream()
-                    .flatMap(each -> status(each, answers, members).stream())
-                    .toList());
+            MemberList members = members();
+            List<Listed<T, S>> all = new ArrayList<>();
+            for (Known<T> each : known) {
+                Map<String, S> ofHost = answers.get(each.host());
+                Optional<S> state = Optional.ofNullable(ofHost).map(states -> states.get(each.name()));
+                String silence = ofHost == null
+                        ? members.describeSilence(each.host())
+                        : "unknown: not connected since the restart of its daemon";
+                if (ofHost == null || state.isPresent() || registry.isOfFormerMember(each)) {
+                    all.add(new Listed<>(each.host(), each.entry(), kind.name(each), state, silence));
+                }
+            }
+            done.accept(all);
         });
     }
 
-    /// Empty if its host has removed the consumer meanwhile.
-    private static Optional<ConsumerStatus> status(
-            KnownConsumer consumer, Map<String, List<ConsumerStatus>> answers, MemberList members) {
-        List<ConsumerStatus> ofHost = answers.get(consumer.host());
-        Optional<ConsumerStatus> own = find(consumer, ofHost == null ? List.of() : ofHost);
-        if (ofHost != null && own.isEmpty()) {
-            return Optional.empty();
-        }
-        ConsumerEntry entry = consumer.entry();
-        return Optional.of(new ConsumerStatus(
-                consumer.host(),
-                consumer.name(),
-                entry.client(),
-                entry.topics().patterns(),
-                own.map(ConsumerStatus::state).orElse(ConsumerStatus.State.UNKNOWN),
-                own.map(ConsumerStatus::description).orElseGet(() -> members.describeSilence(consumer.host())),
-                own.map(ConsumerStatus::lag).orElse(OptionalLong.empty()),
-                own.flatMap(ConsumerStatus::lastFailure),
-                entry.expiry()));
-    }
-
-    private static Optional<ConsumerStatus> find(KnownConsumer consumer, List<ConsumerStatus> ofHost) {
-        return ofHost.stream()
-                .filter(each -> each.name().equals(consumer.name()))
-                .findAny();
-    }
-
     /// Removes nothing if the client may not remove all selected consumers.
-    public void remove(String name, String host, Predicate<ConsumerEntry> mayRemove, Callback<List<String>> done) {
-        List<KnownConsumer> known =
-                select(host).stream().filter(each -> each.name().equals(name)).toList();
-        if (!known.stream().map(KnownConsumer::entry).allMatch(mayRemove)) {
+    ///
+    /// @param name as in [ConsumerResult#name]
+    /// @param subject describes them in an error
+    public void remove(String name, String host, String subject, Predicate<T> mayRemove, Callback<Removed> done) {
+        List<Known<T>> known = select(host, each -> kind.name(each).equals(name));
+        if (!known.stream().map(Known::entry).allMatch(mayRemove)) {
             throw new NodeException(
                     ErrorCode.DENIED,
-                    "permission denied: the consumer '" + name
-                            + "' belongs to another client, so only an admin can remove it");
+                    "permission denied: " + subject + " belongs to another client, so only an admin can remove it");
         }
-        List<String> hosts = known.stream().map(KnownConsumer::host).toList();
-        ask(known, known.stream().map(each -> each.entry().id()).toList(), answers -> {
-            List<String> silent =
-                    hosts.stream().filter(each -> !answers.containsKey(each)).toList();
-            List<String> removed = hosts.stream().filter(answers::containsKey).toList();
+        ask(known, known.stream().map(kind::id).distinct().toList(), answers -> {
+            List<String> silent = hosts(known, each -> !answers.containsKey(each.host()));
+            List<String> answered = hosts(known, each -> answers.containsKey(each.host()));
             if (silent.isEmpty()) {
-                done.succeeded(hosts);
+                done.succeeded(new Removed(
+                        answered,
+                        hosts(
+                                known,
+                                each -> !answers.getOrDefault(each.host(), Map.of())
+                                        .containsKey(each.name()))));
             } else {
-                done.failed(incompleteRemoval("the consumer '" + name + "'", removed, silent));
+                done.failed(new NodeException(
+                        ErrorCode.OUTCOME_UNKNOWN,
+                        subject + " "
+                                + (answered.isEmpty()
+                                        ? ""
+                                        : "was removed on " + ReaderText.abridge(answered) + ", but ")
+                                + "can remain on " + ReaderText.abridge(silent)
+                                + ": a host removes its consumers itself, so it must be present"
+                                + " and have a working disk; try again, or evict a lost member"));
             }
         });
     }
 
-    public static NodeException incompleteRemoval(String subject, List<String> removed, List<String> silent) {
-        return new NodeException(
-                ErrorCode.OUTCOME_UNKNOWN,
-                subject + " " + (removed.isEmpty() ? "" : "was removed on " + ReaderText.abridge(removed) + ", but ")
-                        + "can remain on " + ReaderText.abridge(silent)
-                        + ": a host removes its consumers itself, so it must be present"
-                        + " and have a working disk; try again, or evict a lost member");
+    private List<String> hosts(List<Known<T>> known, Predicate<Known<T>> isSelected) {
+        return known.stream().filter(isSelected).map(Known::host).distinct().toList();
     }
 
-    /// @param done receives the consumers of each member that has answered
-    private void ask(List<KnownConsumer> known, List<Long> removals, Consumer<Map<String, List<ConsumerStatus>>> done) {
-        MemberList members = MemberList.of(parts.queries());
-        Set<String> hosts = known.stream()
-                .map(KnownConsumer::host)
-                .filter(members::canAnswer)
-                .collect(Collectors.toSet());
-        Listing listing = new Listing(hosts.size() == 1 ? hosts.iterator().next() : Listing.ALL_HOSTS, removals);
-        if (hosts.isEmpty()) {
-            done.accept(Map.of());
-        } else if (hosts.equals(Set.of(self()))) {
-            own.perform(listing)
-                    .whenComplete((all, failure) -> done.accept(failure == null ? Map.of(self(), all) : Map.of()));
+    /// @param done receives the states of each member that has answered
+    private void ask(List<Known<T>> known, List<Long> removals, Consumer<Map<String, Map<String, S>>> done) {
+        MemberList members = members();
+        Set<String> hosts = Set.copyOf(hosts(known, each -> members.canAnswer(each.host())));
+        if (hosts.equals(Set.of(parts.name()))) {
+            kind.listOwn(removals)
+                    .whenComplete(
+                            (all, failure) -> done.accept(failure == null ? Map.of(parts.name(), all) : Map.of()));
         } else {
-            parts.queries().ask(new ListingQuestion(listing, hosts, done));
+            TypedQuestion.ask(
+                    parts.queries(),
+                    kind.listingTopic(),
+                    hosts,
+                    kind.encodeListing(hosts, removals),
+                    kind::decodeStates,
+                    done);
         }
     }
 }

@@ -2,6 +2,10 @@ package dev.rumor.consumers;
 
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.SentRecord;
+import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Listing;
@@ -10,15 +14,19 @@ import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import dev.rumor.wire.records.StoredRecord;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Answers the questions of the members about the consumers of this node.
-final class ConsumerAnswers {
+/// Answers the questions of the members about the consumers of this node, and knows the form of their lists.
+final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, ConsumerStatus> {
 
     /// Ends before the first round of a question does.
     static final int MAX_HOLD_MILLIS = 1_500;
@@ -51,10 +59,12 @@ final class ConsumerAnswers {
     private final String self;
     private final LocalConsumers local;
     private final LocalConsumer.Context context;
+    private final LongSupplier entriesHash;
     private final Set<Held> held = new LinkedHashSet<>();
 
-    ConsumerAnswers(String self, LocalConsumers local, LocalConsumer.Context context) {
-        this.self = self;
+    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash) {
+        this.self = context.self();
+        this.entriesHash = entriesHash;
         this.local = local;
         this.context = context;
     }
@@ -70,9 +80,7 @@ final class ConsumerAnswers {
     }
 
     private boolean isAsked(Inquiry inquiry) {
-        return inquiry.hosts().isEmpty()
-                ? results(inquiry.subject()).findAny().isPresent()
-                : inquiry.hosts().contains(self);
+        return inquiry.hosts().isEmpty() || inquiry.hosts().contains(self);
     }
 
     private Stream<Result> results(Subject subject) {
@@ -94,8 +102,8 @@ final class ConsumerAnswers {
     /// Two copies of a data directory can give one id to different records, so this node compares its record first.
     private void send(Subject subject, Consumer<byte[]> reply) {
         List<Result> results = results(subject).toList();
-        if (results.stream().noneMatch(each -> each.state() == State.HANDLED)) {
-            reply.accept(ConsumerCodec.encodeResults(results));
+        if (results.stream().noneMatch(each -> each.state() == State.HANDLED && !each.beganLater())) {
+            reply.accept(ConsumerCodec.encodeResults(results, entriesHash.getAsLong()));
             return;
         }
         context.subscriptions().find(subject.origin(), subject.number()).thenAccept(found -> {
@@ -105,12 +113,13 @@ final class ConsumerAnswers {
                             ? results
                             : results.stream()
                                     .map(ConsumerAnswers::ofOtherRecord)
-                                    .toList()));
+                                    .toList(),
+                    entriesHash.getAsLong()));
         });
     }
 
     private static boolean isSame(StoredRecord record, Subject subject) {
-        return record.topic().equals(subject.topic()) && Subject.checksum(record.payload()) == subject.checksum();
+        return record.topic().equals(subject.topic()) && SentRecord.checksum(record.payload()) == subject.checksum();
     }
 
     private boolean isTrimmed(Subject subject) {
@@ -119,26 +128,60 @@ final class ConsumerAnswers {
     }
 
     private static Result ofOtherRecord(Result result) {
-        return new Result(result.id(), State.UNKNOWN, "unknown: its host does not have this record", "", false);
+        return Result.of(result.id(), State.UNKNOWN, "unknown: its host does not have this record");
     }
+
+    // --- lists
 
     /// After a removal that is not complete, this member is silent.
     void answerListing(byte[] question, Consumer<byte[]> reply) {
         ConsumerCodec.decodeListing(question)
                 .filter(listing -> listing.concerns(self))
-                .ifPresent(
-                        listing -> perform(listing).thenAccept(all -> reply.accept(ConsumerCodec.encodeStatuses(all))));
-    }
-
-    CompletableFuture<List<ConsumerStatus>> perform(Listing listing) {
-        CompletableFuture<?>[] removals = List.copyOf(local.all()).stream()
-                .filter(each -> listing.removals().contains(each.entry().id()))
-                .map(each -> local.remove(each, "as requested by a client"))
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(removals).thenApply(_ -> statuses());
+                .ifPresent(listing -> local.remove(listing.removals())
+                        .thenRun(() -> reply.accept(ConsumerCodec.encodeStatuses(statuses()))));
     }
 
     List<ConsumerStatus> statuses() {
         return local.all().stream().map(each -> each.status(self)).toList();
+    }
+
+    @Override
+    public CompletableFuture<Map<String, ConsumerStatus>> listOwn(List<Long> removals) {
+        return local.remove(removals).thenApply(_ -> byName(statuses()));
+    }
+
+    private static Map<String, ConsumerStatus> byName(List<ConsumerStatus> all) {
+        return all.stream().collect(Collectors.toMap(ConsumerStatus::name, each -> each, (first, _) -> first));
+    }
+
+    @Override
+    public Optional<Map<String, ConsumerStatus>> decodeStates(byte[] answer) {
+        return ConsumerCodec.decodeStatuses(answer).map(ConsumerAnswers::byName);
+    }
+
+    @Override
+    public byte[] encodeListing(Set<String> hosts, List<Long> removals) {
+        return ConsumerCodec.encode(
+                new Listing(hosts.size() == 1 ? hosts.iterator().next() : Listing.ALL_HOSTS, removals));
+    }
+
+    @Override
+    public Question.Topic listingTopic() {
+        return Question.Topic.CONSUMERS;
+    }
+
+    @Override
+    public long id(Known<ConsumerEntry> known) {
+        return known.entry().id();
+    }
+
+    @Override
+    public String name(Known<ConsumerEntry> known) {
+        return known.name();
+    }
+
+    @Override
+    public boolean reportsRemoval() {
+        return true;
     }
 }

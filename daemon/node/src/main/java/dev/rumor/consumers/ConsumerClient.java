@@ -1,10 +1,18 @@
 package dev.rumor.consumers;
 
+import dev.rumor.api.ConsumerConnection;
+import dev.rumor.client.ClientProcess;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The client of a consumer.
 ///
-/// @param connection see [dev.rumor.api.Consumers#open]
+/// @param isInProcess whether it is the application that contains the node, and so ends with it
 /// @param denial checks its current rights, on any thread
-public record ConsumerClient(String name, long connection, Supplier<Optional<String>> denial) {}
+public record ConsumerClient(
+        String name, ConsumerConnection connection, boolean isInProcess, Supplier<Optional<String>> denial) {
+
+    ClientProcess process() {
+        return connection.process();
+    }
+}

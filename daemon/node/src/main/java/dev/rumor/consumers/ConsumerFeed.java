@@ -21,22 +21,37 @@ final class ConsumerFeed implements ConsumerStream {
     /// The feed pauses at this number, so the last batch before the pause can exceed it.
     static final int MAX_UNACKNOWLEDGED = 65_536;
 
+    interface Listener {
+        void heard();
+
+        void disconnected(boolean isByProgram);
+    }
+
     private final NodeLoop node;
     private final LogReader reader;
     private final ConsumerProgress progress;
     private final ConsumerClient client;
-    private final Runnable ended;
+    private final boolean isNew;
+    private final Listener listener;
     private @Nullable Consumer<RecordBatch> receiver;
     private boolean isReading;
+    private boolean isPaused;
     private boolean hasReachedEnd;
     private volatile @Nullable NodeException endReason;
 
-    ConsumerFeed(NodeLoop node, LogReader reader, ConsumerProgress progress, ConsumerClient client, Runnable ended) {
+    ConsumerFeed(
+            NodeLoop node,
+            LogReader reader,
+            ConsumerProgress progress,
+            ConsumerClient client,
+            boolean isNew,
+            Listener listener) {
         this.node = node;
         this.reader = reader;
         this.progress = progress;
         this.client = client;
-        this.ended = ended;
+        this.isNew = isNew;
+        this.listener = listener;
         reader.useSuffixes();
     }
 
@@ -55,7 +70,7 @@ final class ConsumerFeed implements ConsumerStream {
     void proceed() {
         if (endReason != null) {
             send(empty(true));
-        } else if (receiver != null && !isReading && progress.pendingCount() < MAX_UNACKNOWLEDGED) {
+        } else if (receiver != null && !isReading && !isPaused && progress.pendingCount() < MAX_UNACKNOWLEDGED) {
             isReading = true;
             reader.next(this::received);
         }
@@ -65,7 +80,7 @@ final class ConsumerFeed implements ConsumerStream {
         isReading = false;
         Optional<String> denial = client.denial().get();
         if (denial.isPresent()) {
-            end(new NodeException(ErrorCode.DENIED, denial.get()));
+            end(new NodeException(ErrorCode.DENIED, denial.get()), false);
             return;
         }
         forEachRange(batch, progress::delivered);
@@ -109,11 +124,16 @@ final class ConsumerFeed implements ConsumerStream {
         }
     }
 
-    void end(NodeException reason) {
+    /// See [LogReader#lose].
+    boolean lose(Origin origin, long upTo) {
+        return reader.lose(origin, upTo);
+    }
+
+    void end(NodeException reason, boolean isByProgram) {
         if (endReason == null) {
             endReason = reason;
             reader.close();
-            ended.run();
+            listener.disconnected(isByProgram);
             proceed();
         }
     }
@@ -130,6 +150,32 @@ final class ConsumerFeed implements ConsumerStream {
 
     @Override
     public void close() {
-        node.tryPost(() -> end(new NodeException(ErrorCode.STOPPED, "the connection of the consumer was closed")));
+        close(client.isInProcess());
+    }
+
+    @Override
+    public void closedByProgram() {
+        close(true);
+    }
+
+    private void close(boolean isByProgram) {
+        node.tryPost(() ->
+                end(new NodeException(ErrorCode.STOPPED, "the connection of the consumer was closed"), isByProgram));
+    }
+
+    @Override
+    public boolean isNew() {
+        return isNew;
+    }
+
+    @Override
+    public void signal(boolean pauses) {
+        node.tryPost(() -> {
+            if (endReason == null) {
+                isPaused = pauses;
+                listener.heard();
+                proceed();
+            }
+        });
     }
 }

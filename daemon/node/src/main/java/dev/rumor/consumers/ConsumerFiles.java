@@ -2,6 +2,7 @@ package dev.rumor.consumers;
 
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
+import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.SavedConsumer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -19,11 +19,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// The files of the consumers. One thread writes them in the order of the requests, so a disk that hangs blocks nothing
+/// The files of the consumers and the jobs. One thread writes them in the order of the requests, so a disk that hangs
+/// blocks nothing
 /// else.
-final class ConsumerFiles {
+public final class ConsumerFiles {
 
     static final String DIRECTORY = "consumers";
 
@@ -31,6 +34,10 @@ final class ConsumerFiles {
 
     private interface Change {
         void apply(Path directory) throws IOException;
+    }
+
+    public interface Decoder<T> {
+        T decode(byte[] content) throws IOException;
     }
 
     private final Optional<Path> directory;
@@ -59,7 +66,7 @@ final class ConsumerFiles {
         try {
             for (String name : path == null ? List.<String>of() : Disk.of(path).fileNames()) {
                 if (name.matches("[0-9a-f]{16}")) {
-                    read(Objects.requireNonNull(path).resolve(name)).ifPresent(all::add);
+                    read(name, SavedConsumer::decode).ifPresent(all::add);
                 }
             }
         } catch (IOException failed) {
@@ -68,9 +75,12 @@ final class ConsumerFiles {
         return all;
     }
 
-    private Optional<SavedConsumer> read(Path file) {
+    /// Empty if the file is missing or damaged. Do not call it on the event loop.
+    public <T> Optional<T> read(String name, Decoder<T> decoder) {
+        Path file =
+                directory.map(path -> path.resolve(name)).filter(Files::exists).orElse(null);
         try {
-            return Optional.of(SavedConsumer.decode(Files.readAllBytes(file)));
+            return file == null ? Optional.empty() : Optional.of(decoder.decode(Files.readAllBytes(file)));
         } catch (IOException failed) {
             log.warn("cannot read the file {}: {}", file, DataDirectory.reason(failed));
             return Optional.empty();
@@ -79,28 +89,44 @@ final class ConsumerFiles {
 
     /// The future completes on any thread, with a problem or with an empty string.
     CompletableFuture<String> save(SavedConsumer consumer) {
+        return write(fileName(consumer), consumer::encode);
+    }
+
+    /// Like [#save(SavedConsumer)]. An empty list has no file.
+    public <T> CompletableFuture<String> save(String name, List<T> items, Function<List<T>, byte[]> encoder) {
+        return items.isEmpty() ? delete(name) : write(name, () -> encoder.apply(items));
+    }
+
+    private CompletableFuture<String> write(String name, Supplier<byte[]> content) {
         return change(path -> {
             if (Files.notExists(path)) {
                 Files.createDirectory(
                         path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
                 Disk.of(path.resolve("..")).sync();
             }
-            Disk.of(path).replace(fileName(consumer.entry().id()), consumer.encode());
+            Disk.of(path).replace(name, content.get());
         });
     }
 
-    /// See [#save].
-    CompletableFuture<String> delete(long id) {
+    /// See [#save(SavedConsumer)].
+    CompletableFuture<String> delete(SavedConsumer consumer) {
+        return delete(fileName(consumer));
+    }
+
+    private CompletableFuture<String> delete(String name) {
         return change(path -> {
             if (Files.isDirectory(path)) {
-                Disk.of(path).delete(fileName(id));
+                Disk.of(path).delete(name);
                 Disk.of(path).sync();
             }
         });
     }
 
-    private static String fileName(long id) {
-        return HexFormat.of().toHexDigits(id);
+    private static String fileName(SavedConsumer consumer) {
+        ConsumerEntry entry = consumer.entry();
+        return HexFormat.of()
+                .toHexDigits(entry.id()
+                        ^ (entry.lifespan().isTemporary() ? consumer.process().id() : 0));
     }
 
     private CompletableFuture<String> change(Change change) {

@@ -81,6 +81,10 @@ final class ConsumerProgress {
         return position.getOrDefault(origin, 0L);
     }
 
+    long missing(Origin origin) {
+        return missing.getOrDefault(origin, 0L);
+    }
+
     long pendingCount() {
         return pendingCount;
     }
@@ -143,7 +147,8 @@ final class ConsumerProgress {
             throw new NodeException(
                     ErrorCode.NOT_KNOWN,
                     "the consumer has not received " + origin.recordId(last)
-                            + " since it has connected; if this is one of its records, it receives it again");
+                            + " since it has connected; if this is one of its records, it receives it again, unless"
+                            + " this is not the daemon that has sent it");
         }
         Pending next = queue.getFirst();
         if (first > (next.isGap ? next.last : next.first)) {
@@ -254,6 +259,12 @@ final class ConsumerProgress {
             forgotten.put(from, position(from));
         }
         isLastUnhandled = false;
+        version++;
+    }
+
+    /// The consumer gets a gap instead of the remaining records up to this number.
+    void lose(Origin origin, long last) {
+        missing.merge(origin, last, Math::max);
         version++;
     }
 

@@ -1,21 +1,19 @@
 package dev.rumor.consumers;
 
 import dev.rumor.host.NodeLoop;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.wire.entries.ConsumerEntry;
-import dev.rumor.wire.entries.SavedConsumer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides when one consumer is saved. One write is in progress at a time.
-final class ConsumerSaver {
+/// Decides when one file is saved. One write is in progress at a time.
+public final class ConsumerSaver<S> {
 
     private final NodeLoop node;
-    private final ConsumerFiles files;
-    private final Supplier<SavedConsumer> state;
-    private SavedConsumer saved;
+    private final Function<S, CompletableFuture<String>> writer;
+    private final Supplier<S> state;
+    private S saved;
 
     /// The result of the write that follows the running one; null if none is needed.
     private @Nullable CompletableFuture<String> next;
@@ -27,20 +25,17 @@ final class ConsumerSaver {
     private boolean isScheduled;
     private boolean isClosed;
 
-    ConsumerSaver(NodeLoop node, ConsumerFiles files, Supplier<SavedConsumer> state, SavedConsumer saved) {
+    /// @param writer a method of [ConsumerFiles]
+    public ConsumerSaver(NodeLoop node, Function<S, CompletableFuture<String>> writer, Supplier<S> state, S saved) {
         this.node = node;
-        this.files = files;
+        this.writer = writer;
         this.state = state;
         this.saved = saved;
     }
 
-    /// After a crash, the consumer continues here.
-    long savedPosition(Origin origin) {
-        return saved.progress().position().getOrDefault(origin, 0L);
-    }
-
-    ConsumerEntry savedEntry() {
-        return saved.entry();
+    /// After a crash, the node continues with this state.
+    S saved() {
+        return saved;
     }
 
     /// Collects the changes of a second in one write, because its syncs compete with those of the log.
@@ -62,7 +57,7 @@ final class ConsumerSaver {
     }
 
     /// The future completes on the event loop, with a problem or with an empty string.
-    CompletableFuture<String> save() {
+    public CompletableFuture<String> save() {
         CompletableFuture<String> result = next == null ? new CompletableFuture<>() : next;
         next = result;
         isScheduled = false;
@@ -79,12 +74,12 @@ final class ConsumerSaver {
         if (result == null) {
             return;
         }
-        SavedConsumer current = state.get();
+        S current = state.get();
         if (isClosed || isOnDisk && current.equals(saved)) {
             result.complete(isClosed ? "the consumer is closed" : "");
         } else {
             isWriting = true;
-            files.save(current)
+            writer.apply(current)
                     .thenAccept(problem -> node.tryPost(() -> {
                         written(current, problem);
                         result.complete(problem);
@@ -92,7 +87,7 @@ final class ConsumerSaver {
         }
     }
 
-    private void written(SavedConsumer content, String problem) {
+    private void written(S content, String problem) {
         isOnDisk = problem.isEmpty();
         if (isOnDisk) {
             saved = content;
@@ -105,5 +100,14 @@ final class ConsumerSaver {
     /// No write begins afterwards, so a deletion of the file is final.
     void close() {
         isClosed = true;
+    }
+
+    /// Writes the state once more if it has changed. The writes keep their order.
+    public void closeAfterWrite() {
+        S current = state.get();
+        if (!isClosed && (isWriting || !current.equals(saved))) {
+            writer.apply(current);
+        }
+        close();
     }
 }

@@ -1,14 +1,13 @@
 package dev.rumor.consumers;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Finding;
-import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;
-import dev.rumor.host.keys.OwnedEntries;
+import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
@@ -18,20 +17,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /// Connects the consumers to the node. A node without consumers runs no timer for them.
 public final class ConsumersFeature implements NodeFeature {
 
-    private final FeatureHost host;
-    private final String name;
-    private final MemberQueries queries;
-    private final ConsumerRegistry registry;
-    private final ConsumerFiles files;
+    private static final int MAX_REQUESTS = 1_024;
+
+    private final ConsumerRegistry.Parts parts;
+    private final ConsumerRegistry<ConsumerEntry> registry;
+    private final LocalConsumer.Context context;
     private final LocalConsumers local;
     private final ConsumerAnswers answers;
-    private final ClusterConsumers cluster;
+    private final ConsumerFindings findings;
+    private final ClusterConsumers<ConsumerEntry, ConsumerStatus> cluster;
+
+    /// Clients that only read must not take the room of broadcasts.
+    private final Semaphore broadcasts = new Semaphore(MAX_REQUESTS);
+
+    private final Semaphore questions = new Semaphore(MAX_REQUESTS);
+
     private volatile ConsumerCounts counts = ConsumerCounts.NONE;
     private volatile boolean isClosed;
     private boolean isTickScheduled;
@@ -40,50 +50,71 @@ public final class ConsumersFeature implements NodeFeature {
     private long stopMillis = Long.MAX_VALUE;
 
     /// Reads files, so do not call it on the event loop.
+    ///
+    /// @param mayConnect whether a client with this name may still have credentials
     public ConsumersFeature(
-            FeatureHost host,
-            String name,
-            OwnedEntries owned,
-            MemberQueries queries,
-            Optional<Path> dataDir,
-            Logger log) {
-        this.host = host;
-        this.name = name;
-        this.queries = queries;
-        this.registry = new ConsumerRegistry(name);
-        this.files = new ConsumerFiles(dataDir, log);
-        var context = new LocalConsumer.Context(host, host.subscriptions(), files, System::currentTimeMillis);
-        LocalConsumers.Entries entries = (consumer, entry) -> owned.write(
-                        name,
-                        Map.of(ConsumerRegistry.PREFIX + consumer, entry.map(ConsumerEntry::encode)),
-                        entry.isPresent())
-                .whenCompleteAsync((_, _) -> scheduleTick(), host::tryPost);
-        this.local = new LocalConsumers(context, registry, entries, log);
-        this.answers = new ConsumerAnswers(name, local, context);
-        this.cluster = new ClusterConsumers(new ClusterConsumers.Parts(host, queries, registry), answers);
-        local.onResult(answers::resultsChanged);
-        registry.onOwnChange(this::ownEntriesChanged);
-        owned.observe(ConsumerRegistry.PREFIX, registry);
+            ConsumerRegistry.Parts parts, Optional<Path> dataDir, Predicate<String> mayConnect, Logger log) {
+        FeatureHost host = parts.node();
+        ConsumerFiles files = new ConsumerFiles(dataDir, log);
+        LongSupplier clock = System::currentTimeMillis;
+        this.parts = parts;
+        this.registry = new ConsumerRegistry<>(
+                parts, new MemberEntries.Kind<>("consumers/", ConsumerEntry::decode, ConsumerEntry::encode));
+        this.context = new LocalConsumer.Context(
+                parts.name(), host, host.subscriptions(), files, new ConsumerNotes(host, files, clock), clock);
+        this.local = new LocalConsumers(context, registry, mayConnect, log);
+        this.answers = new ConsumerAnswers(local, context, registry.entries()::hash);
+        this.findings = new ConsumerFindings(context, local, parts.queries());
+        this.cluster = new ClusterConsumers<>(parts, registry, answers);
+        local.onChange(() -> {
+            answers.resultsChanged();
+            scheduleTick();
+        });
         host.subscriptions().setHolder(local);
-        queries.serve(Question.Topic.HANDLING, ifLoaded(answers::answerInquiry));
-        queries.serve(Question.Topic.CONSUMERS, ifLoaded(answers::answerListing));
+        parts.queries().serve(Question.Topic.HANDLING, ifLoaded(answers::answerInquiry));
+        parts.queries().serve(Question.Topic.CONSUMERS, ifLoaded(answers::answerListing));
     }
 
     /// Until then, the node could deny that it has a consumer whose file is lost.
     private MemberQueries.Responder ifLoaded(MemberQueries.Responder responder) {
         return (question, reply) -> {
-            if (registry.isLoaded() && !isClosed) {
+            if (registry.entries().isLoaded() && !isClosed) {
                 responder.answer(question, reply);
             }
         };
+    }
+
+    /// Counts a request until it ends. Call this first, on any thread.
+    public void admit(CompletableFuture<?> request, boolean isBroadcast) {
+        Semaphore room = isBroadcast ? broadcasts : questions;
+        if (!room.tryAcquire()) {
+            throw new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "too many " + (isBroadcast ? "broadcasts" : "requests")
+                            + " are waiting for consumers: the limit is " + MAX_REQUESTS);
+        }
+        request.whenComplete((_, _) -> room.release());
     }
 
     public LocalConsumers local() {
         return local;
     }
 
-    public ClusterConsumers cluster() {
+    public ClusterConsumers<ConsumerEntry, ConsumerStatus> cluster() {
         return cluster;
+    }
+
+    public ConsumerRegistry<ConsumerEntry> registry() {
+        return registry;
+    }
+
+    public ConsumerFindings findings() {
+        return findings;
+    }
+
+    /// This feature closes them, so it precedes their other users in the list of features.
+    public ConsumerFiles files() {
+        return context.files();
     }
 
     /// Any thread can call this method.
@@ -98,36 +129,32 @@ public final class ConsumersFeature implements NodeFeature {
 
     @Override
     public void start() {
-        local.all().forEach(LocalConsumer::countBacklog);
-        scheduleTick();
-    }
-
-    private void ownEntriesChanged() {
-        if (!registry.of(name).isEmpty()) {
-            local.recover(queries.self());
-        }
+        local.start();
         scheduleTick();
     }
 
     private void scheduleTick() {
-        if (!isTickScheduled && !(local.all().isEmpty() && registry.of(name).isEmpty() && counts.all() == 0)) {
+        if (!isTickScheduled && !(local.all().isEmpty() && counts.all() == 0)) {
             isTickScheduled = true;
-            host.loop().schedule(this::tick, 1, TimeUnit.SECONDS);
+            parts.node().loop().schedule(this::tick, 1, TimeUnit.SECONDS);
         }
     }
 
     private void tick() {
         isTickScheduled = false;
-        if (!isClosed && !host.isStopping()) {
-            ownEntriesChanged();
-            local.tick(name);
+        if (!isClosed && !parts.node().isStopping()) {
+            local.tick(parts.keys().isReadable(Map.of()));
             List<ConsumerStatus> all = answers.statuses();
             counts = new ConsumerCounts(
                     all.size(),
                     count(all, ConsumerStatus.State.STUCK),
                     count(all, ConsumerStatus.State.FAILING),
                     count(all, ConsumerStatus.State.STOPPED),
-                    all.stream().mapToLong(each -> each.lag().orElse(0)).sum());
+                    all.stream().mapToLong(each -> each.lag().orElse(0)).sum(),
+                    context.notes().count(ConsumerResult.State.FAILED),
+                    context.notes().count(ConsumerResult.State.LOST),
+                    context.notes().count(ConsumerResult.State.SKIPPED));
+            scheduleTick();
         }
     }
 
@@ -135,25 +162,6 @@ public final class ConsumersFeature implements NodeFeature {
         return (int) all.stream()
                 .filter(each -> each.state() == state && each.needsAttention())
                 .count();
-    }
-
-    /// Each client can see them, so they omit the topics and the reasons of failures.
-    public List<Finding> findings() {
-        return answers.statuses().stream()
-                .filter(ConsumerStatus::needsAttention)
-                .map(this::finding)
-                .toList();
-    }
-
-    private Finding finding(ConsumerStatus status) {
-        boolean isFailing = status.state() == ConsumerStatus.State.FAILING;
-        long lag = status.lag().orElse(0);
-        String message = "the consumer '" + status.name() + "' is " + (isFailing ? "failing" : status.description())
-                + (lag == 0 ? "" : ", and has not handled " + Quantity.records(lag));
-        String remedy = status.state() == ConsumerStatus.State.STOPPED
-                ? "start its program, or run 'rumor consumers remove " + status.name() + " --host " + name + "'"
-                : "run 'rumor consumers --host " + name + "', and read the log of its program";
-        return new Finding(Finding.Severity.WARNING, "consumer", name, message, remedy);
     }
 
     @Override
@@ -168,13 +176,14 @@ public final class ConsumersFeature implements NodeFeature {
         if (!isClosed) {
             isClosed = true;
             local.close(
-                    new NodeException(host.isStopping() ? ErrorCode.STOPPED : ErrorCode.NOT_READY, reason), stopMillis);
+                    new NodeException(parts.node().isStopping() ? ErrorCode.STOPPED : ErrorCode.NOT_READY, reason),
+                    stopMillis);
             cluster.close();
         }
     }
 
     @Override
     public void awaitEnd() {
-        files.close();
+        context.files().close();
     }
 }

@@ -1,32 +1,29 @@
 package dev.rumor.consumers;
 
 import dev.rumor.client.ConsumerResult;
-import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.query.Question;
+import dev.rumor.host.TypedQuestion;
+import dev.rumor.protocol.Status;
+import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.questions.ConsumerCodec;
-import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
-import dev.rumor.wire.questions.ConsumerCodec.Result;
-import dev.rumor.wire.questions.ConsumerCodec.Subject;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Collects the results of one record. A member delays its answer until its consumers have acknowledged the record, so
-/// one question is usually enough. Only the members with open results are asked again.
-final class HandlingWait implements Question {
+/// Collects the results of the consumers for a record, or those of the jobs for a change. The first question goes to
+/// all members, for the [EntryQuorum]. Afterwards, only the members with open results are asked again.
+final class HandlingWait<T extends ProgramEntry<T>> {
 
     /// An answer must arrive before the deadline, so that the report says why a consumer is late.
     private static final long MAX_TRAVEL_MILLIS = 500;
@@ -36,72 +33,174 @@ final class HandlingWait implements Question {
     /// A wait of hours for a stopped consumer asks less often.
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
-    /// Keeps the report below the size of a frame.
-    private static final int MAX_REPLY_BYTES = 4 << 20;
-
-    private final ClusterConsumers.Parts parts;
-    private final Subject subject;
-    private final List<KnownConsumer> known;
-    private final Consumer<HandlingWait> done;
-
-    /// The consumers without a settled result, by host.
-    private final Map<String, List<KnownConsumer>> open = new HashMap<>();
-
-    private final Map<KnownConsumer, Result> results = new IdentityHashMap<>();
+    private final ConsumerRegistry.Parts parts;
+    private final ConsumerRegistry<T> registry;
+    private final Awaited<T> awaited;
+    private final WaitResults<T> results;
+    private final EntryQuorum quorum;
+    private final Consumer<Predicate<String>> listener = this::entriesChanged;
+    private final CompletableFuture<List<ConsumerResult>> done = new CompletableFuture<>();
     private final long startNanos = System.nanoTime();
-    private long deadline;
-    private boolean asksOnce;
-    private boolean hasEnded;
+    private final long deadline;
+
+    /// Whether the first answer of each present member is enough.
+    private final boolean asksOnce;
+
+    private Status status;
+    private MemberList members;
+
+    /// Null while the question is prepared for the present consumers.
+    private Awaited.@Nullable Inquiry inquiry;
+
+    private boolean knowsAll;
+    private boolean hasAsked;
     private Future<?> timer = CompletableFuture.completedFuture(true);
+    private long timerNanos;
 
+    /// @param deadline in the time of [System#nanoTime]. The members are asked even if it has passed
     HandlingWait(
-            ClusterConsumers.Parts parts, Subject subject, List<KnownConsumer> known, Consumer<HandlingWait> done) {
+            ConsumerRegistry.Parts parts,
+            ConsumerRegistry<T> registry,
+            ClusterConsumers.Kind<T, ?> kind,
+            Awaited<T> awaited,
+            long deadline,
+            boolean asksOnce) {
         this.parts = parts;
-        this.subject = subject;
-        this.known = known;
-        this.done = done;
-        known.forEach(each ->
-                open.computeIfAbsent(each.host(), _ -> new ArrayList<>()).add(each));
+        this.registry = registry;
+        this.awaited = awaited;
+        this.results = new WaitResults<>(registry, kind, awaited, asksOnce);
+        this.quorum = new EntryQuorum(parts.name());
+        this.deadline = deadline;
+        this.asksOnce = asksOnce;
+        this.status = parts.node().node().status();
+        this.members = MemberList.of(status.members());
     }
 
-    /// Ends when all results are settled. The members are asked even if the deadline has passed.
-    void askUntil(long deadlineNanos) {
-        deadline = Math.max(deadlineNanos, startNanos + TimeUnit.MILLISECONDS.toNanos(MIN_PAUSE_MILLIS));
-        proceed();
+    /// The future completes on the event loop. Cancel it there.
+    CompletableFuture<List<ConsumerResult>> start() {
+        registry.listeners().add(listener);
+        done.whenComplete((_, _) -> {
+            registry.listeners().remove(listener);
+            timer.cancel(false);
+        });
+        quorum.add(registry.entries().hash());
+        results.addAll(members);
+        // The caller can run while the node handles an event.
+        parts.node().tryPost(asksOnce && results.entries().isEmpty() ? this::end : this::prepare);
+        return done;
     }
 
-    /// Ends when the present members have answered.
-    void askOnce() {
-        asksOnce = true;
-        deadline = startNanos;
-        if (!ask(MemberList.of(parts.queries()))) {
-            end();
-        }
+    private void prepare() {
+        inquiry = null;
+        List<T> entries = results.entries();
+        awaited.prepare(entries).thenAccept(prepared -> {
+            if (entries.size() == results.entries().size()) {
+                inquiry = prepared;
+                proceed();
+            }
+        });
     }
 
     private void proceed() {
-        if (hasEnded) {
+        timer.cancel(false);
+        Awaited.Inquiry current = inquiry;
+        if (done.isDone() || current == null) {
             return;
         }
-        MemberList members = MemberList.of(parts.queries());
-        for (KnownConsumer each : known) {
-            if (isOpen(each)
-                    && !(members.contains(each.host()) && parts.registry().contains(each))) {
-                set(each, removed(each));
-            }
+        status = parts.node().node().status();
+        members = MemberList.of(status.members());
+        results.review(members);
+        if (!knowsAll && results.addAll(members)) {
+            prepare();
+            return;
         }
         long remaining = remainingMillis();
-        if (open.isEmpty() || remaining <= 0) {
+        boolean isTimeOver = hasAsked && remaining <= 0;
+        knowsAll = knowsAll || quorum.isReached(members, status.isCaughtUp(), isTimeOver);
+        Set<String> hosts = hostsToAsk();
+        if (isTimeOver || knowsAll && results.openHosts().isEmpty() || asksOnce && hosts.isEmpty()) {
             end();
             return;
         }
-        long pause = Math.max(
-                holdMillis(),
-                Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 10));
-        timer = parts.node()
-                .loop()
-                .schedule(this::proceed, Math.min(remaining, Math.max(MIN_PAUSE_MILLIS, pause)), TimeUnit.MILLISECONDS);
-        ask(members);
+        hasAsked = true;
+        long pause = Math.min(awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()), remaining);
+        proceedAfter(Math.clamp(pause, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+        if (!hosts.isEmpty()) {
+            ask(current, hosts);
+        }
+    }
+
+    private Set<String> hostsToAsk() {
+        return Stream.concat(
+                        results.openHosts().stream().filter(members::canAnswer),
+                        knowsAll ? Stream.of() : quorum.missing(members))
+                .collect(Collectors.toSet());
+    }
+
+    private void ask(Awaited.Inquiry current, Set<String> hosts) {
+        Set<String> silent = new HashSet<>(hosts);
+        // The empty name stands for no member, while an empty set stands for all.
+        Supplier<byte[]> content =
+                () -> current.encode(done.isDone() || silent.isEmpty() ? Set.of("") : silent, holdMillis());
+        BiConsumer<String, ConsumerCodec.Results> receiver = (host, answer) -> {
+            if (silent.remove(host) && !done.isDone() && current == inquiry) {
+                answered(host, answer);
+            }
+        };
+        parts.queries()
+                .ask(new TypedQuestion<>(
+                        awaited.topic(), hosts::contains, content, awaited::decode, receiver, () -> {}));
+    }
+
+    private void answered(String host, ConsumerCodec.Results answer) {
+        answer.entriesHash().ifPresent(hash -> quorum.answered(host, hash));
+        results.answered(host, answer.all());
+        endIfSettled();
+    }
+
+    private void entriesChanged(Predicate<String> hosts) {
+        if (!knowsAll) {
+            quorum.add(registry.entries().hash());
+        }
+        if (results.openHosts().stream().anyMatch(hosts)) {
+            proceedSoon();
+        } else {
+            endIfSettled();
+        }
+    }
+
+    /// The last step is a task of its own, because the node can be handling an event.
+    private void endIfSettled() {
+        if (!results.openHosts().isEmpty()) {
+            return;
+        } else if (knowsAll || quorum.isReached(members, status.isCaughtUp(), false)) {
+            proceedAfter(0);
+        } else if (quorum.hasDifferences()) {
+            proceedSoon();
+        }
+    }
+
+    private void proceedSoon() {
+        proceedAfter(Math.clamp(elapsedMillis() / 10, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+    }
+
+    /// Keeps an earlier timer.
+    private void proceedAfter(long millis) {
+        long due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        if (hasAsked && (timer.isDone() || due - timerNanos < 0)) {
+            timer.cancel(false);
+            timerNanos = due;
+            timer = parts.node().loop().schedule(this::expired, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void expired() {
+        timer = CompletableFuture.completedFuture(true);
+        proceed();
+    }
+
+    private long elapsedMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
     private long remainingMillis() {
@@ -109,106 +208,19 @@ final class HandlingWait implements Question {
     }
 
     private int holdMillis() {
-        long remaining = remainingMillis();
+        long remaining = asksOnce ? 0 : remainingMillis();
         return Math.clamp(remaining - Math.min(MAX_TRAVEL_MILLIS, remaining / 2), 0, ConsumerAnswers.MAX_HOLD_MILLIS);
-    }
-
-    private boolean ask(MemberList members) {
-        boolean canAsk = open.keySet().stream().anyMatch(members::canAnswer);
-        if (canAsk) {
-            parts.queries().ask(this);
-        }
-        return canAsk;
-    }
-
-    private boolean isOpen(KnownConsumer consumer) {
-        return open.getOrDefault(consumer.host(), List.of()).contains(consumer);
-    }
-
-    private static Result removed(KnownConsumer consumer) {
-        return new Result(consumer.entry().id(), State.REMOVED, State.REMOVED.label(), "", false);
-    }
-
-    private void set(KnownConsumer consumer, Result result) {
-        results.put(consumer, result);
-        if (result.isSettled()) {
-            open.computeIfPresent(consumer.host(), (_, all) -> all.remove(consumer) && all.isEmpty() ? null : all);
-        }
-    }
-
-    @Override
-    public Topic topic() {
-        return Topic.HANDLING;
-    }
-
-    @Override
-    public boolean concerns(String member) {
-        return open.containsKey(member);
-    }
-
-    @Override
-    public byte[] content() {
-        // The empty name stands for no member, while an empty list stands for all.
-        List<String> hosts = hasEnded
-                ? List.of("")
-                : open.size() <= ConsumerCodec.MAX_HOSTS ? List.copyOf(open.keySet()) : List.of();
-        return ConsumerCodec.encode(new Inquiry(subject, hosts, holdMillis()));
-    }
-
-    @Override
-    public void answered(Origin member, byte[] answer, long roundTripNanos) {
-        List<KnownConsumer> asked = List.copyOf(open.getOrDefault(member.name(), List.of()));
-        ConsumerCodec.decodeResults(answer)
-                .ifPresent(all -> asked.forEach(consumer -> set(
-                        consumer,
-                        all.stream()
-                                .filter(each -> each.id() == consumer.entry().id())
-                                .findAny()
-                                .orElseGet(() -> removed(consumer)))));
-        if (open.isEmpty()) {
-            end();
-        }
-    }
-
-    @Override
-    public void ended() {
-        if (asksOnce) {
-            end();
-        }
     }
 
     /// Reports the present results, unless it has ended already.
     void end() {
-        if (!hasEnded) {
-            cancel();
-            done.accept(this);
+        if (done.isDone()) {
+            return;
         }
-    }
-
-    void cancel() {
-        hasEnded = true;
-        timer.cancel(false);
-    }
-
-    /// @param isShown gets a consumer, and its answer if there is one
-    Handling report(BiPredicate<KnownConsumer, Optional<Result>> isShown) {
-        MemberList members = open.isEmpty() ? new MemberList(new TreeMap<>()) : MemberList.of(parts.queries());
-        List<ConsumerResult> shown = new ArrayList<>();
-        long replyBytes = 0;
-        for (KnownConsumer each : known) {
-            Optional<Result> answer = Optional.ofNullable(results.get(each))
-                    .filter(result -> result.isSettled() || members.canAnswer(each.host()));
-            if (isShown.test(each, answer)) {
-                String reply = answer.map(Result::reply).orElse("");
-                replyBytes += reply.getBytes(StandardCharsets.UTF_8).length;
-                shown.add(new ConsumerResult(
-                        each.host(),
-                        each.name(),
-                        answer.map(Result::state).orElse(State.UNKNOWN),
-                        answer.map(Result::description).orElseGet(() -> members.describeSilence(each.host())),
-                        reply.isEmpty() || replyBytes > MAX_REPLY_BYTES ? Optional.empty() : Optional.of(reply)));
-            }
+        List<ConsumerResult> report = new ArrayList<>(results.report(members));
+        if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
+            report.addFirst(quorum.describe(members, status.isCaughtUp()));
         }
-        return new Handling(ApiMapper.id(subject.origin(), subject.number()), List.copyOf(shown));
+        done.complete(List.copyOf(report));
     }
 }

@@ -9,12 +9,14 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.host.records.RecordFilter;
 import dev.rumor.host.records.Subscriptions;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -26,14 +28,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One consumer of this node.
-final class LocalConsumer {
+/// A durable consumer of this node, or one process of a temporary one.
+final class LocalConsumer implements ConsumerFeed.Listener {
 
     static final Duration STUCK_AFTER = Duration.ofMinutes(1);
     static final Duration REPLY_TIME = Duration.ofMinutes(10);
@@ -46,18 +52,37 @@ final class LocalConsumer {
     private static final long START_GRACE_MILLIS = 60_000;
 
     /// @param clock milliseconds since 1970
-    record Context(NodeLoop node, Subscriptions subscriptions, ConsumerFiles files, LongSupplier clock) {}
+    record Context(
+            String self,
+            NodeLoop node,
+            Subscriptions subscriptions,
+            ConsumerFiles files,
+            ConsumerNotes notes,
+            LongSupplier clock) {
+
+        /// The origin of the gaps whose records this node cannot name.
+        Origin unknownOrigin() {
+            return new Origin(self, 0);
+        }
+    }
 
     private record Reply(Origin origin, long first, long last, String text, long millis) {}
 
     private final Context context;
     private final String name;
     private final ConsumerProgress progress;
-    private final ConsumerSaver saver;
+    private final ConsumerSaver<SavedConsumer> saver;
+    private final WaitingTime waiting = new WaitingTime();
+
+    /// The last record of each [closed log][#logClosed] for which the consumer still needs a gap.
+    private final Map<Origin, Long> closedLogs = new HashMap<>();
+
     private final long ignoresBeforeMillis;
     private final long loadedMillis;
     private final Deque<Reply> replies = new ArrayDeque<>();
     private ConsumerEntry entry;
+    private ProcessState process;
+    private boolean isInProcess;
     private Optional<ConsumerStatus.LastFailure> lastFailure;
     private @Nullable ConsumerFeed feed;
     private @Nullable Backlog backlog;
@@ -68,10 +93,15 @@ final class LocalConsumer {
     /// 0 while it is connected.
     private long stoppedMillis;
 
-    /// When it has last acknowledged a record, or had none to acknowledge. A program in a crash loop makes no progress.
+    /// When it has last acknowledged a record.
     private long progressMillis;
 
+    /// Whether its last attempt has failed. A skipped record is no attempt.
     private boolean isFailing;
+
+    /// The record that it repeats.
+    private @Nullable RecordId retried;
+
     private long savedVersion;
     private long ticks;
 
@@ -80,10 +110,10 @@ final class LocalConsumer {
         this.name = saved.name();
         this.entry = saved.entry();
         this.progress = new ConsumerProgress(saved.progress());
-        this.saver = new ConsumerSaver(context.node(), context.files(), this::snapshot, saved);
+        this.saver = new ConsumerSaver<>(context.node(), context.files()::save, this::snapshot, saved);
+        this.process = new ProcessState(saved.process());
         this.lastFailure = saved.lastFailure();
         this.loadedMillis = now();
-        this.progressMillis = now();
         this.ignoresBeforeMillis = saved.ignoresBeforeMillis();
         // The time in which the daemon was down must not expire a consumer that was connected until then.
         this.stoppedMillis = saved.stoppedMillis() == 0 ? now() : saved.stoppedMillis();
@@ -102,30 +132,89 @@ final class LocalConsumer {
         return entry;
     }
 
-    ConsumerSaver saver() {
+    ProcessState process() {
+        return process;
+    }
+
+    boolean isInProcess() {
+        return isInProcess;
+    }
+
+    ConsumerSaver<SavedConsumer> saver() {
         return saver;
     }
 
     SavedConsumer snapshot() {
         savedVersion = progress.version();
-        return new SavedConsumer(name, entry, progress.save(), lastFailure, stoppedMillis, ignoresBeforeMillis);
+        return new SavedConsumer(
+                name, entry, progress.save(), lastFailure, stoppedMillis, ignoresBeforeMillis, process.save());
     }
 
     // --- connections
 
-    /// @param changed its entry, which can have other topics or another expiry
-    ConsumerStream connect(ConsumerEntry changed, ConsumerClient client) {
+    /// Gives it other topics, another expiry or another client. It gets a gap instead of the waiting records of topics
+    /// that it loses.
+    ///
+    /// @return the number of those records
+    CompletableFuture<Long> change(ConsumerEntry changed) {
         disconnect(replaced());
+        TopicPatterns before = entry.topics();
+        Predicate<String> isDropped =
+                topic -> before.matches(topic) && !changed.topics().matches(topic);
+        if (changed.topics().patterns().containsAll(before.patterns())) {
+            setEntry(changed);
+            return CompletableFuture.completedFuture(0L);
+        }
+        Backlog dropped = new Backlog(openReader(isDropped), progress, () -> false);
+        dropped.read(context.node());
+        return dropped.counted().thenApply(_ -> {
+            dropped.close();
+            if (noteDropped(dropped, "its topics have changed")) {
+                progress.lose(context.unknownOrigin(), progress.position(context.unknownOrigin()) + 1);
+            }
+            setEntry(changed);
+            return dropped.count();
+        });
+    }
+
+    private void setEntry(ConsumerEntry changed) {
         if (!changed.topics().equals(entry.topics())) {
             closeBacklog();
             progress.topicsChanged();
         }
         entry = changed;
-        connection = client.connection();
+    }
+
+    /// Call this before the node removes the consumer on its own.
+    void noteDropped(String cause) {
+        if (backlog != null) {
+            noteDropped(backlog, cause);
+        }
+    }
+
+    private boolean noteDropped(Backlog records, String cause) {
+        Optional<RecordId> last = records.last().filter(_ -> records.count() > 0);
+        last.ifPresent(id -> context.notes()
+                .failed(
+                        name,
+                        entry.client(),
+                        State.LOST,
+                        records.count(),
+                        noteFailure(id, "records were dropped: " + cause)));
+        return last.isPresent();
+    }
+
+    /// @param isNew whether this request has created the consumer
+    ConsumerStream connect(ConsumerClient client, boolean isNew) {
+        disconnect(replaced());
+        connection = client.connection().number();
+        isInProcess = client.isInProcess();
+        process = new ProcessState(client.process());
+        process.connected();
         stoppedMillis = 0;
         isFailing = false;
         progress.restart();
-        feed = new ConsumerFeed(context.node(), openReader(), progress, client, this::disconnected);
+        feed = new ConsumerFeed(context.node(), openReader(entry.topics()::matches), progress, client, isNew, this);
         saver.saveSoon();
         return feed;
     }
@@ -135,9 +224,8 @@ final class LocalConsumer {
                 ErrorCode.CONDITION_FAILED, "a newer connection has taken over the consumer '" + name + "'");
     }
 
-    private LogReader openReader() {
-        return context.subscriptions()
-                .follow(progress.start(), new RecordFilter(entry.topics()::matches, this::isIgnored));
+    private LogReader openReader(Predicate<String> topics) {
+        return context.subscriptions().follow(progress.start(), new RecordFilter(topics, this::isIgnored));
     }
 
     private boolean isIgnored(Run run) {
@@ -150,12 +238,19 @@ final class LocalConsumer {
 
     private void disconnect(NodeException reason) {
         if (feed != null) {
-            feed.end(reason);
+            feed.end(reason, false);
         }
     }
 
-    private void disconnected() {
+    @Override
+    public void heard() {
+        process.heard();
+    }
+
+    @Override
+    public void disconnected(boolean isByProgram) {
         feed = null;
+        process.disconnected(isByProgram);
         stoppedMillis = now();
         saver.saveSoon();
         countBacklog();
@@ -164,7 +259,7 @@ final class LocalConsumer {
     void countBacklog() {
         if (backlog == null || backlog.isOutdated()) {
             closeBacklog();
-            backlog = new Backlog(openReader(), progress, () -> feed == null);
+            backlog = new Backlog(openReader(entry.topics()::matches), progress, () -> feed == null);
             backlog.read(context.node());
         }
     }
@@ -177,13 +272,19 @@ final class LocalConsumer {
     }
 
     /// Call this each second.
-    void tick() {
+    ///
+    /// @param isReady whether the node is, so that the time counts for the process
+    void tick(boolean isReady) {
+        if (isReady && !(isInProcess && feed != null)) {
+            process.tick();
+        }
+        closedLogs.entrySet().removeIf(each -> addGap(each.getKey(), each.getValue()));
         if (feed != null && feed.tick()) {
             closeBacklog();
         } else {
             countBacklog();
         }
-        progressMillis = lag() == 0 ? now() : progressMillis;
+        waiting.update(now(), progress.acknowledgedCount(), lag());
         replies.removeIf(each -> now() - each.millis >= REPLY_TIME.toMillis());
         if (ticks++ % TICKS_PER_SAVE == 0 && savedVersion != progress.version()) {
             saver.saveSoon();
@@ -192,6 +293,7 @@ final class LocalConsumer {
 
     boolean hasExpired() {
         return feed == null
+                && !entry.lifespan().isTemporary()
                 && entry.expiry()
                         .filter(time -> now() - stoppedMillis >= time.toMillis()
                                 && now() - loadedMillis >= Math.min(time.toMillis(), START_GRACE_MILLIS))
@@ -218,9 +320,11 @@ final class LocalConsumer {
         if (sender != 0 && sender != connection) {
             throw replaced();
         }
+        process.heard();
         try {
             batch.forEach(this::apply);
         } finally {
+            waiting.update(now(), progress.acknowledgedCount(), lag());
             saver.saveSoon();
             if (backlog != null && backlog.isOutdated()) {
                 countBacklog();
@@ -240,22 +344,26 @@ final class LocalConsumer {
         }
         Outcome.Kind kind = ack.outcome().kind();
         String text = ack.outcome().text();
-        isFailing = kind == Outcome.Kind.FAILED || kind == Outcome.Kind.RETRYING;
-        if (isFailing) {
-            noteFailure(ack, text);
+        RecordId id = ApiMapper.id(origin, last);
+        boolean hasFailed = kind == Outcome.Kind.FAILED || kind == Outcome.Kind.RETRYING;
+        isFailing = hasFailed || isFailing && kind == Outcome.Kind.SKIPPED;
+        if (hasFailed) {
+            noteFailure(id, text);
         }
-        long gaps = progress.gapCount();
-        if (kind != Outcome.Kind.RETRYING) {
-            progressMillis = now();
-            progress.acknowledge(
-                    origin,
-                    last,
-                    kind == Outcome.Kind.HANDLED ? State.HANDLED : isFailing ? State.FAILED : State.SKIPPED,
-                    text);
+        if (kind == Outcome.Kind.RETRYING) {
+            retried = id;
+            return;
         }
-        if (progress.gapCount() > gaps && !isFailing) {
-            noteFailure(ack, "records were lost in a gap");
-        }
+        long before = progress.acknowledgedCount();
+        long gapsBefore = progress.gapCount();
+        progressMillis = now();
+        progress.acknowledge(
+                origin,
+                last,
+                kind == Outcome.Kind.HANDLED ? State.HANDLED : hasFailed ? State.FAILED : State.SKIPPED,
+                text);
+        long gaps = progress.gapCount() - gapsBefore;
+        noteUnhandled(ack, progress.acknowledgedCount() - before - gaps, gaps);
         if (kind == Outcome.Kind.HANDLED && !text.isEmpty()) {
             replies.add(new Reply(origin, first, last, text, now()));
             if (replies.size() > MAX_REPLIES) {
@@ -264,9 +372,39 @@ final class LocalConsumer {
         }
     }
 
-    private void noteFailure(ConsumerAck ack, String reason) {
+    private void noteUnhandled(ConsumerAck ack, long records, long gaps) {
+        Outcome.Kind kind = ack.outcome().kind();
         RecordId id = new RecordId(ack.records().first().origin(), ack.records().last());
+        // The node does not know that such a gap hides a record, so only a program that cannot deal with it has a
+        // failure.
+        boolean isHarmless =
+                kind == Outcome.Kind.HANDLED && origin(ack.records()).equals(context.unknownOrigin());
+        if (gaps > 0 && !isHarmless) {
+            context.notes()
+                    .failed(
+                            name,
+                            entry.client(),
+                            State.LOST,
+                            gaps,
+                            kind == Outcome.Kind.FAILED
+                                    ? lastFailure.orElseThrow()
+                                    : noteFailure(id, "records were lost in a gap"));
+        }
+        // A record that has failed until it was too old has failed.
+        long failed = kind == Outcome.Kind.FAILED
+                ? records
+                : kind == Outcome.Kind.SKIPPED && ack.records().first().equals(retried) ? Math.min(1, records) : 0;
+        if (failed > 0) {
+            context.notes().failed(name, entry.client(), State.FAILED, failed, lastFailure.orElseThrow());
+        }
+        if (kind == Outcome.Kind.SKIPPED) {
+            context.notes().skipped(records - failed);
+        }
+    }
+
+    private ConsumerStatus.LastFailure noteFailure(RecordId id, String reason) {
         lastFailure = Optional.of(new ConsumerStatus.LastFailure(id, reason, Instant.ofEpochMilli(now())));
+        return lastFailure.orElseThrow();
     }
 
     private static Origin origin(RecordRange records) {
@@ -295,6 +433,29 @@ final class LocalConsumer {
         }
     }
 
+    /// See [LogHolder#closed]. A log that was closed before the consumer began does not concern it.
+    void logClosed(Removal removal) {
+        long position = progress.position(removal.origin());
+        if (position < removal.storedUpTo() && (position > 0 || removal.removedMillis() >= entry.beganMillis())) {
+            closedLogs.put(removal.origin(), removal.storedUpTo());
+        }
+    }
+
+    /// Returns false while the consumer still has to pass the records that this node has of the log.
+    private boolean addGap(Origin origin, long last) {
+        long position = progress.position(origin);
+        if (position < context.subscriptions().logs().last(origin)) {
+            return false;
+        } else if (position < last && progress.missing(origin) < last) {
+            progress.lose(origin, last);
+            closeBacklog();
+            if (feed != null && !feed.lose(origin, last)) {
+                readAgain();
+            }
+        }
+        return true;
+    }
+
     private void readAgain() {
         closeBacklog();
         disconnect(new NodeException(ErrorCode.NOT_READY, "the record log of a member has changed; connect again"));
@@ -303,12 +464,13 @@ final class LocalConsumer {
 
     // --- states
 
-    private long lag() {
+    long lag() {
         return Math.max(progress.pendingCount(), backlog == null ? 0 : backlog.count());
     }
 
-    ConsumerStatus status(String host) {
-        boolean isStuck = lag() > 0 && now() - progressMillis >= STUCK_AFTER.toMillis();
+    ConsumerStatus status() {
+        long oldestMillis = waiting.sinceMillis().orElse(now());
+        boolean isStuck = lag() > 0 && now() - oldestMillis >= STUCK_AFTER.toMillis();
         ConsumerStatus.State state = feed == null
                 ? ConsumerStatus.State.STOPPED
                 : isFailing
@@ -317,11 +479,14 @@ final class LocalConsumer {
         String description = switch (state) {
             case STOPPED -> "stopped for " + since(stoppedMillis);
             case FAILING -> withReason("failing", lastFailure.orElseThrow().reason());
-            case STUCK -> "stuck for " + since(progressMillis);
+            case STUCK ->
+                now() - progressMillis < STUCK_AFTER.toMillis()
+                        ? "behind by " + since(oldestMillis)
+                        : "stuck for " + since(Math.max(oldestMillis, progressMillis));
             case RUNNING, UNKNOWN -> state.label();
         };
         return new ConsumerStatus(
-                host,
+                context.self(),
                 name,
                 entry.client(),
                 entry.topics().patterns(),
@@ -357,7 +522,7 @@ final class LocalConsumer {
     private static String describe(SavedProgress.Unhandled result) {
         return switch (result.state()) {
             case LOST -> "lost: the record was deleted before the consumer got it";
-            case UNKNOWN -> "unknown: its topics have changed, or the result is too old";
+            case UNKNOWN -> "unknown: its topics have changed, or its daemon has forgotten the result";
             default -> withReason(result.state().label(), result.reason());
         };
     }
@@ -374,7 +539,7 @@ final class LocalConsumer {
     }
 
     private Result unacknowledged() {
-        ConsumerStatus status = status("");
+        ConsumerStatus status = status();
         State state = switch (status.state()) {
             case STOPPED -> State.STOPPED;
             case FAILING -> State.FAILING;

@@ -4,18 +4,22 @@ import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
-import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobFiles;
-import dev.rumor.client.ReadOptions;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.host.records.LogHolder;
-import dev.rumor.host.records.ReaderStart;
+import dev.rumor.host.records.ReadableLogs;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedConsumer;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.entries.SavedProgress;
 import dev.rumor.wire.frame.MalformedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,16 +30,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// The consumers of this node. Their files decide which ones exist, and their entries follow the files. A new consumer
-/// gets its file first, and a removed one loses it last, because an entry without a file means a lost position.
-public final class LocalConsumers implements LogHolder {
+/// gets its file first, and a removed durable one loses it last, because an entry without a file means a lost position.
+public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<ConsumerEntry> {
 
     /// A consumer that has lost its position also repeats the records of this time before its creation, because the
     /// clocks of the members differ.
@@ -43,50 +47,71 @@ public final class LocalConsumers implements LogHolder {
 
     private static final Duration MAX_SAVE_WAIT = Duration.ofSeconds(2);
 
-    interface Entries {
-
-        /// The future completes on the event loop.
-        ///
-        /// @param entry empty to delete it
-        CompletableFuture<Void> write(String name, Optional<ConsumerEntry> entry);
-    }
-
     private final LocalConsumer.Context context;
-    private final ConsumerRegistry registry;
-    private final Entries entries;
+    private final ConsumerRegistry<ConsumerEntry> registry;
+    private final Predicate<String> mayConnect;
     private final Logger log;
-    private final SortedMap<String, LocalConsumer> consumers = new TreeMap<>();
+    private final SortedMap<String, NamedConsumer> consumers = new TreeMap<>();
 
     /// The last change of each name that has an unfinished one.
     private final Map<String, CompletableFuture<?>> changes = new HashMap<>();
 
-    private final ChangeRate rate = new ChangeRate();
-    private Runnable resultsChanged = () -> {};
+    private Runnable changed = () -> {};
     private @Nullable NodeException closeReason;
 
-    LocalConsumers(LocalConsumer.Context context, ConsumerRegistry registry, Entries entries, Logger log) {
+    /// @param mayConnect whether a client with this name may still have credentials
+    LocalConsumers(
+            LocalConsumer.Context context,
+            ConsumerRegistry<ConsumerEntry> registry,
+            Predicate<String> mayConnect,
+            Logger log) {
         this.context = context;
         this.registry = registry;
-        this.entries = entries;
+        this.mayConnect = mayConnect;
         this.log = log;
-        // A file that could not be deleted can belong to an earlier consumer with the same name.
+        registry.setLocal(this);
         context.files().load().stream()
                 .sorted(Comparator.comparingLong(each -> each.entry().beganMillis()))
-                .map(each -> consumers.put(each.name(), new LocalConsumer(context, each)))
-                .filter(Objects::nonNull)
-                .forEach(earlier -> context.files().delete(earlier.entry().id()));
+                .forEach(this::load);
     }
 
-    void onResult(Runnable listener) {
-        resultsChanged = listener;
+    /// A file that could not be deleted can belong to an earlier consumer with the same name.
+    private void load(SavedConsumer saved) {
+        NamedConsumer earlier = consumers.get(saved.name());
+        if (earlier != null && earlier.entry().id() != saved.entry().id()) {
+            consumers.remove(saved.name());
+            earlier.processes().forEach(each -> context.files().delete(each.snapshot()));
+        }
+        add(saved);
     }
 
-    Collection<LocalConsumer> all() {
+    private LocalConsumer add(SavedConsumer saved) {
+        LocalConsumer consumer = new LocalConsumer(context, saved);
+        consumers
+                .computeIfAbsent(saved.name(), name -> new NamedConsumer(name, saved.entry()))
+                .add(consumer);
+        return consumer;
+    }
+
+    /// @param listener runs when a consumer or a result has changed
+    void onChange(Runnable listener) {
+        changed = listener;
+    }
+
+    Collection<NamedConsumer> all() {
         return consumers.values();
     }
 
-    public boolean exists(String name) {
-        return consumers.containsKey(name) && !changes.containsKey(name);
+    private List<LocalConsumer> processes() {
+        return all().stream().flatMap(each -> each.processes().stream()).toList();
+    }
+
+    public boolean exists(String name, long process) {
+        return find(name, process).isPresent() && !changes.containsKey(name);
+    }
+
+    private Optional<LocalConsumer> find(String name, long process) {
+        return Optional.ofNullable(consumers.get(name)).flatMap(each -> each.find(process));
     }
 
     /// Runs the changes of one name in their order.
@@ -98,142 +123,181 @@ public final class LocalConsumers implements LogHolder {
         return result.whenComplete((_, _) -> changes.remove(name, result));
     }
 
-    // --- requests
+    // --- connections
 
     /// The registry must be loaded, unless the consumer [#exists].
     public CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerClient client) {
         return change(options.name(), () -> {
-            LocalConsumer existing = consumers.get(options.name());
-            if (existing == null) {
-                return create(options, client).thenCompose(created -> connect(created, created.entry(), client));
+            NamedConsumer named = consumers.get(options.name());
+            if (named != null && named.isTemporary() != options.isTemporary()) {
+                throw new NodeException(
+                        ErrorCode.INVALID,
+                        "the consumer '" + options.name() + "' is " + (named.isTemporary() ? "temporary" : "durable")
+                                + "; choose another name, or remove it with 'rumor consumers remove'");
             }
-            if (!isSameJob(existing, options)) {
-                checkOwner(existing, client);
-            }
-            ConsumerEntry entry = existing.entry().with(client.name(), options);
-            if (entry.equals(existing.entry())) {
-                return connect(existing, entry, client);
-            }
-            rate.count(client.name(), context.clock().getAsLong());
-            return entries.write(options.name(), Optional.of(entry)).thenCompose(_ -> connect(existing, entry, client));
+            Optional<ConsumerEntry> published = Optional.ofNullable(named).map(NamedConsumer::entry);
+            Optional<LocalConsumer> existing =
+                    find(options.name(), client.process().id());
+            existing.ifPresent(each -> prepareTakeOver(each, options, client));
+            LocalConsumer consumer = existing.orElseGet(() -> create(options, client));
+            return store(consumer, consumer.entry().with(client.name(), options), published, existing.isEmpty())
+                    .whenComplete((_, failure) -> {
+                        if (failure != null
+                                && existing.isEmpty()
+                                && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
+                            drop(consumer, removed(consumer.name()));
+                        }
+                    })
+                    .thenApply(_ -> connect(consumer, client, existing.isEmpty()));
         });
     }
 
-    /// A changed entry must be in the file first, because a restart would otherwise pass the records of new topics.
-    private CompletableFuture<ConsumerStream> connect(
-            LocalConsumer consumer, ConsumerEntry entry, ConsumerClient client) {
-        if (closeReason != null) {
-            throw closeReason;
+    private void prepareTakeOver(LocalConsumer consumer, ConsumerOptions options, ConsumerClient client) {
+        ConsumerEntry entry = consumer.entry();
+        boolean isConnected = consumer.process().isConnected();
+        boolean isSameProcess = client.process().id() != 0
+                && client.process().id() == consumer.process().id();
+        // A new token may read the same topics, so it gains nothing but the position.
+        boolean isHeir = options.topics().equals(entry.topics())
+                && (isSameProcess
+                        || !isConnected
+                                && (!options.file().isEmpty() && options.file().equals(entry.file())
+                                        || !mayConnect.test(entry.client())));
+        if (!isHeir) {
+            checkOwner(consumer, client.name());
         }
-        ConsumerStream stream = consumer.connect(entry, client);
-        CompletableFuture<Void> saved =
-                consumer.saver().savedEntry().equals(entry) ? CompletableFuture.completedFuture(null) : save(consumer);
-        return saved.whenComplete((_, failure) -> {
-                    if (failure != null) {
-                        stream.close();
-                    }
-                })
-                .thenApply(_ -> stream);
+        if (isConnected && !isSameProcess) {
+            log.warn(
+                    "another process has taken over the consumer '{}'; if both need the records, use --temporary",
+                    consumer.name());
+            Objects.requireNonNull(consumers.get(consumer.name())).displacedMillis =
+                    context.clock().getAsLong();
+        }
     }
 
-    private static CompletableFuture<Void> save(LocalConsumer consumer) {
-        return consumer.saver().save().thenAccept(problem -> {
-            if (!problem.isEmpty()) {
-                throw new NodeException(ErrorCode.NOT_READY, "cannot save the consumer: " + problem);
-            }
-        });
-    }
-
-    /// The consumer of a job file continues with a new token, which may read the same topics.
-    private static boolean isSameJob(LocalConsumer consumer, ConsumerOptions options) {
-        return !options.file().isEmpty()
-                && options.file().equals(consumer.entry().file())
-                && options.topics().equals(consumer.entry().topics())
-                && consumer.status("").state() == ConsumerStatus.State.STOPPED;
-    }
-
-    private static void checkOwner(LocalConsumer consumer, ConsumerClient client) {
-        if (!consumer.entry().client().equals(client.name())) {
+    private static void checkOwner(LocalConsumer consumer, String client) {
+        if (!consumer.entry().client().equals(client)) {
             throw new NodeException(
                     ErrorCode.DENIED,
                     "permission denied: the consumer '" + consumer.name() + "' belongs to the client '"
                             + consumer.entry().client()
-                            + "'; choose another name, or remove it with 'rumor consumers remove'");
+                            + "'; use a token with that name, choose another name, or remove it with 'rumor consumers remove'");
         }
     }
 
-    private CompletableFuture<LocalConsumer> create(ConsumerOptions options, ConsumerClient client) {
-        checkLimits(client.name());
-        rate.count(client.name(), context.clock().getAsLong());
-        LocalConsumer consumer = new LocalConsumer(context, describe(options, client.name()));
-        consumers.put(options.name(), consumer);
-        return save(consumer)
-                .thenCompose(_ -> entries.write(options.name(), Optional.of(consumer.entry())))
-                .whenComplete((_, failure) -> {
-                    if (failure != null && NodeException.of(failure).code() != ErrorCode.OUTCOME_UNKNOWN) {
-                        drop(consumer);
-                    }
-                })
-                .thenApply(_ -> consumer);
+    private LocalConsumer create(ConsumerOptions options, ConsumerClient client) {
+        NamedConsumer named = consumers.get(options.name());
+        Optional<ConsumerEntry> earlier = named != null
+                ? Optional.of(named.entry())
+                : Optional.ofNullable(registry.entries().of(context.self()).get(options.name()))
+                        .filter(each -> !options.isTemporary()
+                                && !each.entry().lifespan().isTemporary()
+                                && !registry.isCurrent(each))
+                        .map(Known::entry);
+        Optional<LocalConsumer> predecessor = (named == null ? List.<LocalConsumer>of() : named.processes())
+                .stream()
+                        .filter(each -> each.process().precedes(client.process())
+                                && !client.connection().resumes())
+                        .max(Comparator.comparing(each -> each.process().hasCrashed()));
+        // A sidecar that has only lost its connection can return, so it still counts.
+        Optional<LocalConsumer> replaced =
+                predecessor.filter(each -> each.process().hasCrashed());
+        if (replaced.isEmpty()) {
+            checkLimits(options.isTemporary(), client.name());
+        }
+        NewConsumer start = new NewConsumer(context, options, client, earlier);
+        LocalConsumer consumer = add(predecessor.map(start::succeed).orElseGet(start::begin));
+        findClosedLogs(consumer);
+        consumer.saver().save().thenAccept(problem -> {
+            if (problem.isEmpty()) {
+                replaced.ifPresent(each -> drop(each, removed(each.name())));
+                start.place().ifPresent(place -> context.notes().setForgotten(options.name(), place, false));
+            }
+        });
+        changed.run();
+        return consumer;
     }
 
-    private void checkLimits(String client) {
-        long ofClient = all().stream()
+    private void checkLimits(boolean isTemporary, String client) {
+        List<LocalConsumer> alike = processes().stream()
+                .filter(each -> each.entry().lifespan().isTemporary() == isTemporary)
+                .toList();
+        if (isTemporary && alike.size() >= ConsumerOptions.MAX_TEMPORARY) {
+            throw new NodeException(
+                    ErrorCode.QUOTA,
+                    "this node has " + ConsumerOptions.MAX_TEMPORARY
+                            + " temporary consumers, which is the limit; each process counts");
+        }
+        long ofClient = alike.stream()
                 .filter(each -> each.entry().client().equals(client))
                 .count();
-        String problem = consumers.size() >= ConsumerOptions.MAX_PER_DAEMON
+        String problem = alike.size() >= ConsumerOptions.MAX_PER_DAEMON
                 ? "this node has " + ConsumerOptions.MAX_PER_DAEMON + " consumers"
                 : ofClient >= ConsumerOptions.MAX_PER_CLIENT
                         ? "the client '" + client + "' has " + ConsumerOptions.MAX_PER_CLIENT
                                 + " consumers on this node"
                         : "";
-        if (!problem.isEmpty()) {
+        if (!isTemporary && !problem.isEmpty()) {
             throw new NodeException(
                     ErrorCode.QUOTA, problem + ", which is the limit; remove one with 'rumor consumers remove'");
         }
     }
 
-    private SavedConsumer describe(ConsumerOptions options, String client) {
-        ReaderStart start;
-        try {
-            start = context.subscriptions().resolve(options.from());
-        } catch (MalformedException invalid) {
-            throw new NodeException(ErrorCode.INVALID, String.valueOf(invalid.getMessage()));
+    /// A changed entry must be in the file first, because a restart would otherwise pass the records of new topics.
+    ///
+    /// @param published the entry of its name before the request
+    private CompletableFuture<Void> store(
+            LocalConsumer consumer, ConsumerEntry entry, Optional<ConsumerEntry> published, boolean isNew) {
+        NamedConsumer named = Objects.requireNonNull(consumers.get(consumer.name()));
+        return consumer.change(entry)
+                .thenCompose(dropped -> {
+                    if (dropped > 0) {
+                        log.warn(
+                                "the consumer '{}' has other topics, and gets a gap instead of {}",
+                                consumer.name(),
+                                Quantity.records(dropped));
+                    }
+                    named.updateEntry();
+                    return isNew || !consumer.saver().saved().entry().equals(entry)
+                            ? consumer.saver().save()
+                            : CompletableFuture.completedFuture("");
+                })
+                .thenCompose(problem -> {
+                    if (!problem.isEmpty()) {
+                        throw new NodeException(ErrorCode.NOT_READY, "cannot save the consumer: " + problem);
+                    }
+                    return published.equals(Optional.of(named.entry()))
+                            ? CompletableFuture.completedFuture(null)
+                            : registry.entries().publish();
+                });
+    }
+
+    private ConsumerStream connect(LocalConsumer consumer, ConsumerClient client, boolean isNew) {
+        if (closeReason != null) {
+            throw closeReason;
+        } else if (find(consumer.name(), consumer.process().id()).orElse(null) != consumer) {
+            throw new NodeException(ErrorCode.NOT_READY, "the consumer has ended meanwhile; connect again");
         }
-        long now = context.clock().getAsLong();
-        boolean readsEarlier = !options.from().equals(ReadOptions.now().from());
-        var entry = new ConsumerEntry(
-                ThreadLocalRandom.current().nextLong(),
-                client,
-                options.topics(),
-                options.expiry(),
-                now,
-                readsEarlier,
-                options.file());
-        // A cursor can be ahead of this node. The consumer never gets the records in between.
-        Map<Origin, Long> began = context.subscriptions().old().ends();
-        start.position().forEach((origin, number) -> began.merge(origin, number, Math::max));
-        var progress = new SavedProgress(start.position(), began, Map.of(), start.missing(), List.of());
-        return new SavedConsumer(options.name(), entry, progress, Optional.empty(), now, 0);
+        return consumer.connect(client, isNew);
     }
 
     /// See [dev.rumor.api.Consumers#acknowledge].
     public CompletableFuture<Boolean> acknowledge(
             String name, ConsumerClient client, List<ConsumerAck> batch, boolean awaitsSave) {
-        LocalConsumer consumer = consumers.get(name);
+        long process = client.process().id();
+        LocalConsumer consumer = find(name, process)
+                .filter(each -> process == 0 || each.process().id() == process)
+                .orElse(null);
         if (closeReason != null) {
             throw closeReason;
         } else if (consumer == null) {
-            throw client.connection() == 0
-                    ? new NodeException(
-                            ErrorCode.NOT_KNOWN, "this node has no consumer " + MalformedException.quote(name))
-                    : removed(name);
+            throw client.connection().number() != 0 && process == 0 ? removed(name) : unknown(name, process);
         }
-        checkOwner(consumer, client);
+        checkOwner(consumer, client.name());
         try {
-            consumer.acknowledge(client.connection(), batch);
+            consumer.acknowledge(client.connection().number(), batch);
         } finally {
-            resultsChanged.run();
+            changed.run();
         }
         return awaitsSave
                 ? consumer.saver()
@@ -243,53 +307,142 @@ public final class LocalConsumers implements LogHolder {
                 : CompletableFuture.completedFuture(false);
     }
 
-    /// Removes the stopped consumers of a client whose job files are gone. The result is false if one is connected.
-    public CompletableFuture<Boolean> retain(String client, JobFiles files) {
-        List<LocalConsumer> gone = all().stream()
-                .filter(each -> each.entry().client().equals(client)
-                        && files.lacksHandler(each.entry().file()))
-                .toList();
-        CompletableFuture<?>[] removals = gone.stream()
-                .filter(each -> each.status("").state() == ConsumerStatus.State.STOPPED)
-                .map(each -> remove(each, "because its job file is gone"))
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(removals).thenApply(_ -> removals.length == gone.size());
+    private NodeException unknown(String name, long process) {
+        String quoted = MalformedException.quote(name);
+        if (consumers.containsKey(name) && process == 0) {
+            return new NodeException(
+                    ErrorCode.INVALID,
+                    "the consumer " + quoted + " is temporary, so an acknowledgement must name its process");
+        }
+        return new NodeException(
+                ErrorCode.NOT_KNOWN,
+                "this node has no " + (consumers.containsKey(name) ? "such process of the " : "") + "consumer " + quoted
+                        + "; this is " + context.self()
+                        + ", and only the daemon that has sent a record accepts its acknowledgement");
     }
 
-    /// Fails if the consumer remains.
-    CompletableFuture<Void> remove(LocalConsumer consumer, String cause) {
-        return change(
-                consumer.name(),
-                () -> consumers.get(consumer.name()) != consumer
-                        ? CompletableFuture.completedFuture(null)
-                        : entries.write(consumer.name(), Optional.empty()).thenCompose(_ -> {
-                            log.info("removed the consumer '{}' {}", consumer.name(), cause);
-                            return drop(consumer)
-                                    .thenAcceptAsync(
-                                            problem -> keepIfFailed(consumer, problem), context.node()::tryPost);
-                        }));
+    /// See [dev.rumor.api.Consumers#endProcess].
+    public void endProcess(long process) {
+        for (LocalConsumer each : processes()) {
+            if (each.process().id() == process) {
+                each.process().ending();
+                each.saver().saveSoon();
+            }
+        }
+    }
+
+    // --- removals
+
+    /// Removes the consumers whose job files are gone. The result is false if one may still be running.
+    public CompletableFuture<Boolean> retain(String client, JobFiles files) {
+        List<CompletableFuture<Boolean>> results = new ArrayList<>();
+        for (LocalConsumer each : processes()) {
+            ProcessState process = each.process();
+            boolean isOwn =
+                    files.process().id() != 0 && process.id() == files.process().id();
+            if (each.entry().lifespan().isTemporary()) {
+                if (isOwn && !files.defines(each.entry().file(), true)) {
+                    process.ending();
+                }
+            } else if (each.entry().client().equals(client)
+                    && files.lacksHandler(each.entry().file())) {
+                // Another process can have the same path but other files, or can start before its files are there.
+                boolean isGone = !process.mayRun() || process.hasCrashed() && process.precedes(files.process());
+                results.add(
+                        isGone && (isOwn || each.lag() == 0)
+                                ? forget(each, "its job file is gone").thenApply(_ -> true)
+                                : CompletableFuture.completedFuture(isGone));
+            }
+        }
+        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> results.stream().allMatch(CompletableFuture::join));
+    }
+
+    /// Removes a durable consumer although nobody has asked for it, so its program gets a gap if it returns.
+    private CompletableFuture<Void> forget(LocalConsumer consumer, String cause) {
+        return remove(consumer.name(), consumer.entry().id(), "because " + cause, () -> {
+            consumer.noteDropped(cause);
+            context.notes().setForgotten(consumer.name(), "", true);
+        });
+    }
+
+    /// Removes consumers for a client. Fails if one remains.
+    CompletableFuture<Void> remove(List<Long> ids) {
+        List<CompletableFuture<?>> removals = new ArrayList<>();
+        for (NamedConsumer each : List.copyOf(all())) {
+            if (ids.contains(each.entry().id())) {
+                removals.add(remove(
+                        each.name,
+                        each.entry().id(),
+                        "as requested by a client",
+                        () -> context.notes().dismiss(each.name, Optional.empty())));
+            }
+        }
+        if (!ids.isEmpty()) {
+            registry.discard(each -> ids.contains(each.entry().id()));
+            removals.add(registry.entries().publish());
+        }
+        return CompletableFuture.allOf(removals.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> remove(String name, long id, String cause, Runnable beforeDrop) {
+        return change(name, () -> {
+            NamedConsumer named = consumers.get(name);
+            if (named == null || named.entry().id() != id) {
+                return CompletableFuture.completedFuture(null);
+            }
+            named.isRemoved = true;
+            registry.entries().claim(name);
+            return registry.entries()
+                    .publish()
+                    .whenComplete((_, _) -> named.isRemoved = false)
+                    .thenCompose(_ -> {
+                        log.info("removed the consumer '{}' {}", name, cause);
+                        beforeDrop.run();
+                        consumers.remove(name);
+                        changed.run();
+                        return CompletableFuture.allOf(List.copyOf(named.processes()).stream()
+                                .map(each -> drop(each, removed(name))
+                                        .thenAcceptAsync(
+                                                problem -> keepIfFailed(each, problem), context.node()::tryPost))
+                                .toArray(CompletableFuture<?>[]::new));
+                    });
+        });
     }
 
     /// The result is that of [ConsumerFiles#delete].
-    private CompletableFuture<String> drop(LocalConsumer consumer) {
-        consumers.remove(consumer.name());
-        consumer.close(removed(consumer.name()), false);
-        resultsChanged.run();
-        return context.files().delete(consumer.entry().id());
+    private CompletableFuture<String> drop(LocalConsumer consumer, NodeException reason) {
+        NamedConsumer named = consumers.get(consumer.name());
+        if (named != null) {
+            named.remove(consumer);
+            publish(named);
+        }
+        return context.files().delete(consumer.close(reason, false));
+    }
+
+    private void publish(NamedConsumer named) {
+        if (named.isEmpty()) {
+            consumers.remove(named.name, named);
+        }
+        registry.entries().publish();
+        changed.run();
     }
 
     /// The next start would load the file, so the consumer must not seem to be gone until then.
     private void keepIfFailed(LocalConsumer consumer, String problem) {
         if (!problem.isEmpty()) {
-            consumers.put(consumer.name(), new LocalConsumer(context, consumer.snapshot()));
+            add(consumer.snapshot());
+            registry.entries().publish();
             throw new NodeException(ErrorCode.OUTCOME_UNKNOWN, problem);
         }
     }
 
-    /// Call this when the node has left the cluster, which deletes its entries.
+    /// Call this when the node has left the cluster.
     public void memberLeft() {
         closeReason = new NodeException(ErrorCode.STOPPED, "the node has left the cluster");
-        List.copyOf(all()).forEach(this::drop);
+        registry.entries().close();
+        processes().forEach(each -> drop(each, removed(each.name())));
+        context.notes().clear();
     }
 
     private static NodeException removed(String name) {
@@ -297,72 +450,137 @@ public final class LocalConsumers implements LogHolder {
                 ErrorCode.CONDITION_FAILED, "the consumer " + MalformedException.quote(name) + " was removed");
     }
 
-    // --- upkeep
+    // --- the entries
 
-    /// Restores each consumer that has an entry but no file. The entry of an earlier data directory is not restored,
-    /// because its member is gone.
-    void recover(Origin self) {
-        for (KnownConsumer each : registry.of(self.name()).values()) {
-            if (closeReason == null
-                    && each.writer().equals(self)
-                    && !consumers.containsKey(each.name())
-                    && !changes.containsKey(each.name())) {
+    @Override
+    public Map<String, ConsumerEntry> entries() {
+        return all().stream()
+                .filter(each -> !each.isRemoved)
+                .collect(Collectors.toMap(each -> each.name, NamedConsumer::entry));
+    }
+
+    @Override
+    public List<Long> running(String name) {
+        return Objects.requireNonNull(consumers.get(name)).running();
+    }
+
+    /// Restores each consumer that has an entry but no file. A durable one of an earlier data directory is not
+    /// restored, because its position is unknown; see [NewConsumer].
+    @Override
+    public void adopt(List<Known<ConsumerEntry>> entries) {
+        for (Known<ConsumerEntry> each : entries) {
+            ConsumerEntry entry = each.entry();
+            if (closeReason != null || consumers.containsKey(each.name()) || changes.containsKey(each.name())) {
+                continue;
+            } else if (entry.lifespan().isTemporary()) {
+                consumers
+                        .computeIfAbsent(each.name(), name -> new NamedConsumer(name, entry))
+                        .awaited
+                        .await(entry.lifespan());
+            } else if (registry.isCurrent(each)) {
                 log.warn(
                         "the consumer '{}' has lost its position, and repeats the records since its creation",
                         each.name());
-                long since = each.entry().readsEarlier() ? 0 : each.entry().beganMillis() - CLOCK_MARGIN.toMillis();
-                var saved =
-                        new SavedConsumer(each.name(), each.entry(), SavedProgress.NONE, Optional.empty(), 0, since);
-                consumers.put(each.name(), new LocalConsumer(context, saved));
+                long since = entry.readsEarlier() ? 0 : entry.beganMillis() - CLOCK_MARGIN.toMillis();
+                add(new SavedConsumer(
+                        each.name(),
+                        entry.with(Lifespan.DURABLE),
+                        SavedProgress.NONE,
+                        Optional.empty(),
+                        0,
+                        since,
+                        SavedProcess.UNKNOWN));
             }
         }
+        changed.run();
     }
 
-    /// Call this each second, after [#recover]. A write that fails is repeated by the next call.
-    void tick(String self) {
-        for (LocalConsumer each : List.copyOf(all())) {
-            each.tick();
+    // --- upkeep
+
+    void start() {
+        processes().forEach(this::findClosedLogs);
+        processes().forEach(LocalConsumer::countBacklog);
+    }
+
+    /// Call this each second.
+    ///
+    /// @param isReady whether the node is, so that programs can connect
+    void tick(boolean isReady) {
+        for (LocalConsumer each : processes()) {
+            each.tick(isReady);
             if (each.hasExpired() && !changes.containsKey(each.name())) {
-                remove(each, "after its expiry");
+                forget(each, "it has expired");
+            } else if (each.entry().lifespan().isTemporary() && each.process().hasEnded()) {
+                end(each);
             }
         }
-        if (registry.isLoaded()) {
-            Stream.concat(consumers.keySet().stream(), registry.of(self).keySet().stream())
-                    .toList()
-                    .forEach(name -> publish(name, registry.of(self).get(name)));
+        for (NamedConsumer each : List.copyOf(all())) {
+            if (isReady && each.awaited.tick()) {
+                each.updateEntry();
+                publish(each);
+            }
         }
     }
 
-    private void publish(String name, @Nullable KnownConsumer known) {
-        Optional<ConsumerEntry> entry = Optional.ofNullable(consumers.get(name)).map(LocalConsumer::entry);
-        if (!changes.containsKey(name)
-                && !entry.equals(Optional.ofNullable(known).map(KnownConsumer::entry))) {
-            change(name, () -> entries.write(name, entry));
+    /// The program of a sidecar that has not announced its end can still be running.
+    private void end(LocalConsumer consumer) {
+        ProcessState process = consumer.process();
+        if (!process.place().isEmpty() && !process.isEnding()) {
+            consumer.noteDropped("its sidecar has not returned");
+            context.notes().setForgotten(consumer.name(), process.place(), true);
         }
+        drop(
+                consumer,
+                new NodeException(
+                        ErrorCode.NOT_READY,
+                        "the temporary consumer has ended after " + ProcessState.SILENCE_SECONDS
+                                + " s without a sign of life; connect again"));
+    }
+
+    /// The node stops, so the temporary consumers whose programs have closed them or end with it end now.
+    public void endClosed() {
+        processes().stream()
+                .filter(each -> each.entry().lifespan().isTemporary()
+                        && (each.isInProcess() || !each.process().mayRun()))
+                .forEach(each -> drop(each, NodeException.stopped()));
     }
 
     /// @param stopMillis when the node has begun to stop, and to close the connections of its clients
     void close(NodeException reason, long stopMillis) {
         closeReason = reason;
-        all().forEach(each -> context.files().save(each.close(reason, each.wasRunningAt(stopMillis))));
+        registry.entries().close();
+        context.notes().close();
+        processes().forEach(each -> context.files().save(each.close(reason, each.wasRunningAt(stopMillis))));
     }
 
     // --- the log
 
     @Override
     public long releasedUpTo(Origin origin) {
-        return all().stream()
-                .mapToLong(each -> each.saver().savedPosition(origin))
+        return processes().stream()
+                .mapToLong(each -> each.saver().saved().progress().position().getOrDefault(origin, 0L))
                 .reduce(Long.MAX_VALUE, Math::min);
     }
 
     @Override
     public void moved(Origin from, long after, Origin to) {
-        all().forEach(each -> each.moved(from, after, to));
+        processes().forEach(each -> each.moved(from, after, to));
     }
 
     @Override
     public void forgotten(Origin origin, long last) {
-        all().forEach(each -> each.logForgotten(origin, last));
+        processes().forEach(each -> each.logForgotten(origin, last));
+    }
+
+    @Override
+    public void closed(Removal removal) {
+        processes().forEach(each -> each.logClosed(removal));
+    }
+
+    private void findClosedLogs(LocalConsumer consumer) {
+        ReadableLogs logs = context.subscriptions().logs();
+        logs.removals().values().stream()
+                .filter(each -> each.storedUpTo() > logs.last(each.origin()))
+                .forEach(consumer::logClosed);
     }
 }

@@ -6,6 +6,7 @@ import dev.rumor.client.shared.ReaderText;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,10 +15,13 @@ import java.util.TreeMap;
 public record MemberList(SortedMap<String, MemberStatus> byName) {
 
     public static MemberList of(MemberQueries queries) {
+        return of(queries.members());
+    }
+
+    static MemberList of(List<MemberStatus> members) {
         SortedMap<String, MemberStatus> byName = new TreeMap<>();
-        queries.members()
-                .forEach(each -> byName.merge(
-                        each.member().name(), each, (one, other) -> MemberQueries.canAnswer(one) ? one : other));
+        members.forEach(each ->
+                byName.merge(each.member().name(), each, (one, other) -> MemberQueries.canAnswer(one) ? one : other));
         return new MemberList(byName);
     }
 
@@ -37,11 +41,32 @@ public record MemberList(SortedMap<String, MemberStatus> byName) {
 
     /// The description of a consumer whose host has not answered.
     public String describeSilence(String host) {
+        if (!contains(host)) {
+            return "unknown: its daemon has left, and may be restarting";
+        }
         return canAnswer(host) ? "unknown: the host has not answered" : "unknown: the host is absent";
     }
 
+    /// The members that count for a majority. While none is active, the cluster is starting.
+    List<MemberStatus> voters() {
+        List<MemberStatus> active = byName.values().stream()
+                .filter(each -> each.member().isActive())
+                .toList();
+        return active.isEmpty() ? List.copyOf(byName.values()) : active;
+    }
+
+    boolean hasPresentMajority() {
+        List<MemberStatus> voters = voters();
+        return voters.size() > 1
+                && 2 * voters.stream().filter(MemberQueries::canAnswer).count() > voters.size();
+    }
+
+    static boolean hasRelease07(MemberStatus status) {
+        return !ClusterVersion.supportedBy(status.member().software()).isBefore(ClusterVersion.V0_7);
+    }
+
     /// @throws NodeException if a member would not answer questions about consumers
-    MemberList requireRelease06() {
+    public MemberList requireRelease06() {
         List<String> older =
                 byName.keySet().stream().filter(this::isBeforeRelease06).toList();
         if (!older.isEmpty()) {

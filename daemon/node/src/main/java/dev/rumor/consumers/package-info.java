@@ -1,17 +1,28 @@
-/// Readers with a name, which their node remembers. Each has a system entry, so all members know that it exists. Its
-/// position and its results are in a local file, and other members ask for them.
+/// Readers with a name, which their node remembers; see `docs/guides/handled.md`. Each name has a system entry, so all
+/// members know that it exists. The positions and results are in local files, and other members ask for them.
+///
+/// Consumers and jobs share these classes:
+///
+/// | Class | Purpose |
+/// |---|---|
+/// | `ConsumerRegistry` | the entries of all members, and which of them count |
+/// | `ClusterConsumers` | lists, removes and waits |
+/// | `HandlingWait`, `WaitResults`, `EntryQuorum` | one wait: its questions, its results, and whether it knows all
+/// entries |
+/// | `ProcessState`, `AwaitedProcesses` | whether a process may still be running |
+/// | `ConsumerSaver`, `ConsumerFiles` | decide when to save a file, and write it |
+///
+/// These are only for the consumers of broadcasts:
 ///
 /// | Class | Purpose |
 /// |---|---|
 /// | `ConsumersFeature` | connects the parts to the node |
-/// | `LocalConsumers` | creates, changes and removes the consumers of this node |
-/// | `LocalConsumer` | one of them: its connection and its state |
+/// | `LocalConsumers`, `NewConsumer` | create, change and remove the consumers of this node |
+/// | `NamedConsumer`, `LocalConsumer` | all processes of a name, and one of them |
 /// | `ConsumerProgress` | its position and its results, without I/O |
-/// | `ConsumerFeed`, `Backlog` | read the log for a connection, and count the waiting records |
-/// | `ConsumerSaver`, `ConsumerFiles` | decide when to save a consumer, and write its file |
-/// | `ConsumerRegistry` | the entries of all members |
-/// | `ClusterConsumers`, `HandlingWait` | ask the members |
-/// | `ConsumerAnswers` | answers them |
+/// | `ConsumerFeed`, `Backlog`, `WaitingTime` | read the log for a connection, and measure the waiting records |
+/// | `ConsumerNotes`, `ConsumerFindings` | remember failures, and show them to the doctor |
+/// | `AwaitedRecord`, `ConsumerAnswers` | the question about a record, and the answers |
 ///
 /// All methods run on the event loop, unless they say otherwise.
 ///

@@ -65,6 +65,10 @@ public class ProtocolNode {
         return node.catchUpTarget();
     }
 
+    public Map<Origin, Long> fetchTargets() {
+        return node.fetchTargets();
+    }
+
     /// Why the log accepts no records, or an empty string.
     public String diskProblem() {
         return node.diskProblem();

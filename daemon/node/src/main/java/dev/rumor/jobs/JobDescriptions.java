@@ -6,6 +6,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.Sha256;
 import dev.rumor.usage.ShortText;
 import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.frame.MalformedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,8 @@ public final class JobDescriptions {
 
     /// A job that has lost a right, or cannot run, still counts for the keys that it had.
     ///
+    /// The processes of a temporary job can have different paths, and its entry must not change with them.
+    ///
     /// @param known the prefixes in the present entry of the job
     static JobEntry entry(String name, JobReport report, Rights rights, List<String> known) {
         JobReport.Result result = report.result();
@@ -42,14 +45,17 @@ public final class JobDescriptions {
         known.stream()
                 .filter(each -> cannotRun || report.prefixes().stream().anyMatch(each::startsWith))
                 .forEach(prefixes::add);
+        boolean isTemporary = report.process().isTemporary();
+        String file = isTemporary ? report.file().substring(report.file().lastIndexOf('/') + 1) : report.file();
         return new JobEntry(
                 MalformedException.printable(name, MAX_NAME_CHARACTERS),
                 rights.name(),
-                ShortText.first(report.file(), MAX_PATH_CHARACTERS),
-                ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
+                ShortText.first(file, MAX_PATH_CHARACTERS),
+                isTemporary ? "" : ShortText.first(report.directory(), MAX_PATH_CHARACTERS),
                 limit(prefixes),
                 Optional.of(report.signers()).filter(all -> !report.file().isEmpty() && fits(all)),
-                report.pacing());
+                report.pacing(),
+                Lifespan.of(isTemporary));
     }
 
     /// The last entry, with the prefixes of all.
@@ -64,7 +70,8 @@ public final class JobDescriptions {
                 last.directory(),
                 limit(prefixes),
                 last.signers(),
-                last.pacing());
+                last.pacing(),
+                last.lifespan());
     }
 
     private static List<String> limit(SortedSet<String> prefixes) {

@@ -1,65 +1,156 @@
 package dev.rumor.jobs;
 
-import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.consumers.Awaited;
+import dev.rumor.consumers.ClusterConsumers;
+import dev.rumor.consumers.ConsumerFiles;
+import dev.rumor.consumers.ConsumerRegistry;
+import dev.rumor.consumers.ConsumerSaver;
+import dev.rumor.host.Callback;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.host.watch.SerialExecutor;
 import dev.rumor.host.watch.ShownKeys;
 import dev.rumor.host.watch.StagedKeys;
-import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.rollout.JobRestarts;
+import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.entries.SavedJob;
+import dev.rumor.wire.questions.JobCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// Connects the jobs to the node. A node without jobs runs no timer for them.
+/// Connects the jobs to the node. A node runs a timer for them only while a process can end.
 public final class JobsFeature implements NodeFeature {
 
-    private final LocalJobs local;
-    private final JobPublisher publisher;
-    private final ClusterJobs cluster;
-    private final JobRestarts restarts;
+    private static final String FILE = "jobs";
+    private static final Duration MAX_SAVE_WAIT = Duration.ofSeconds(2);
 
-    public JobsFeature(FeatureHost host, String name, KeyValues keys, MemberQueries queries, Logger log) {
-        String clusterName = host.subscriptions().cursorCodec().cluster();
+    private final ConsumerRegistry.Parts parts;
+    private final ConsumerRegistry<JobEntry> registry;
+    private final LocalJobs local;
+    private final ConsumerSaver<List<SavedJob>> saver;
+    private final ClusterConsumers<JobEntry, JobCodec.Answer> cluster;
+    private final String clusterName;
+
+    /// Waits search the keys one after the other, so that they cannot take all processors.
+    private final Executor searches = new SerialExecutor("rumor-job-waits");
+
+    private boolean isTickScheduled;
+    private boolean isClosed;
+
+    /// Reads a file, so do not call it on the event loop.
+    public JobsFeature(ConsumerRegistry.Parts parts, ConsumerFiles files, Logger log) {
+        KeyValues keys = parts.keys();
+        this.parts = parts;
+        this.clusterName = parts.node().subscriptions().cursorCodec().cluster();
         Supplier<JobKeys> shown = () -> new JobKeys(keys.watchers().shown(), clusterName);
-        JobRegistry registry = new JobRegistry(name);
-        local = new LocalJobs(name, System::nanoTime, shown, new SerialExecutor("rumor-jobs"), log);
-        publisher = new JobPublisher(host, name, keys.owned(), registry, local);
-        // A wait must include the write that has just been acknowledged, which the watchers can still lack.
-        Supplier<JobKeys> newest =
-                () -> new JobKeys(new ShownKeys(keys.map().snapshot(), StagedKeys.NONE), clusterName);
-        cluster = new ClusterJobs(new ClusterJobs.Parts(host, queries, registry), newest);
-        restarts = new ReportedRestarts(local, registry);
-        local.onChange(publisher::publish);
-        registry.onOwnChange(() -> {
-            local.load(registry.of(name), queries::self);
-            publisher.publish();
-        });
-        keys.owned().observe(JobRegistry.PREFIX, registry);
-        queries.serve(Question.Topic.JOBS, new JobAnswers(name, local, keys.watchers(), shown)::answer);
+        registry = new ConsumerRegistry<>(parts, new MemberEntries.Kind<>("jobs/", JobEntry::decode, JobEntry::encode));
+        local = new LocalJobs(
+                parts.name(), new ToNode(), System::nanoTime, shown, new SerialExecutor("rumor-jobs"), log);
+        List<SavedJob> saved = files.read(FILE, SavedJob::decode).orElse(List.of());
+        local.restore(saved);
+        registry.setLocal(local);
+        saver = new ConsumerSaver<>(parts.node(), all -> files.save(FILE, all, SavedJob::encode), local::save, saved);
+        JobKind kind = new JobKind(parts.name(), local, registry, keys.watchers(), shown);
+        cluster = new ClusterConsumers<>(parts, registry, kind);
+        parts.queries().serve(Question.Topic.JOBS, kind::answer);
+    }
+
+    private final class ToNode implements LocalJobs.Host {
+
+        /// A job also runs if the disk hangs.
+        @Override
+        public CompletableFuture<Void> changed() {
+            CompletableFuture<String> saved = new CompletableFuture<>();
+            parts.node().tryPost(() -> {
+                saver.save().thenAccept(saved::complete);
+                scheduleTick();
+            });
+            saved.completeOnTimeout("", MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            return registry.entries().publish().runAfterBothAsync(saved, () -> {}, parts.node()::tryPost);
+        }
+
+        @Override
+        public CompletableFuture<Void> allowTemporary() {
+            CompletableFuture<Void> raised = new CompletableFuture<>();
+            parts.node()
+                    .tryPost(() -> parts.keys()
+                            .raiseVersion(
+                                    ClusterVersion.V0_7, Callback.of(raised::complete, raised::completeExceptionally)));
+            return raised;
+        }
+
+        @Override
+        public boolean isCurrent(Known<JobEntry> own) {
+            return registry.isCurrent(own);
+        }
     }
 
     public LocalJobs local() {
         return local;
     }
 
-    public ClusterJobs cluster() {
+    public ClusterConsumers<JobEntry, JobCodec.Answer> cluster() {
         return cluster;
     }
 
-    public JobRestarts restarts() {
-        return restarts;
+    public ConsumerRegistry<JobEntry> registry() {
+        return registry;
     }
 
-    /// Call this when the node has left the cluster, which deletes its entries.
+    public JobRestarts restarts() {
+        return new ReportedRestarts(
+                local, () -> registry.counting(cluster.members()).map(Known::entry));
+    }
+
+    /// A wait must include the write that has just been acknowledged, which the watchers can still lack.
+    public Awaited<JobEntry> awaited(Predicate<JobEntry> isAffected, Predicate<JobEntry> hasDetails) {
+        JobKeys newest = new JobKeys(new ShownKeys(parts.keys().map().snapshot(), StagedKeys.NONE), clusterName);
+        return new AwaitedKeys(isAffected, hasDetails, newest, searches, parts.node()::tryPost);
+    }
+
+    @Override
+    public void start() {
+        scheduleTick();
+    }
+
+    private void scheduleTick() {
+        if (!isTickScheduled && !isClosed && local.needsTicks()) {
+            isTickScheduled = true;
+            parts.node().loop().schedule(this::tick, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void tick() {
+        isTickScheduled = false;
+        if (!parts.node().isStopping() && parts.keys().isReadable(Map.of())) {
+            local.tick();
+        }
+        scheduleTick();
+    }
+
+    /// Call this when the node has left the cluster.
     public void memberLeft() {
-        publisher.close();
+        registry.entries().close();
+        local.clear();
+        saver.closeAfterWrite();
     }
 
     @Override
     public void close(String reason) {
-        publisher.close();
+        isClosed = true;
+        registry.entries().close();
+        saver.closeAfterWrite();
         cluster.close();
     }
 }

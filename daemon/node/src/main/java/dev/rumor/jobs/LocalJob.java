@@ -1,16 +1,19 @@
 package dev.rumor.jobs;
 
 import dev.rumor.api.JobConnection;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus.State;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec.Answer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -33,13 +36,16 @@ final class LocalJob {
     /// @param isWatching see [JobConnection#watching]
     record Report(
             JobEntry entry,
+            ClientProcess process,
             JobReport.Result result,
             JobReport.Activity activity,
             String problem,
             boolean isWatching,
             long nanos) {}
 
-    private final Map<JobConnection, Report> reports = new LinkedHashMap<>();
+    final JobProcesses processes = new JobProcesses();
+
+    private final Map<JobConnection, Report> connections = new LinkedHashMap<>();
     private final LongSupplier nanos;
     private JobEntry entry;
     private Optional<JobStatus.Change> installed = Optional.empty();
@@ -51,11 +57,14 @@ final class LocalJob {
     /// A connection has ended during a change, and no later result has arrived. The job can have finished that change.
     private boolean mayHaveChanged;
 
+    /// When a process has last begun to work beside another one.
+    private long sharedNanos;
+
     private boolean hasRun;
     private String refusal = "";
 
     LocalJob(JobEntry entry, LongSupplier nanos) {
-        this.entry = entry;
+        this.entry = entry.with(Lifespan.of(entry.lifespan().isTemporary()));
         this.nanos = nanos;
         this.stoppedNanos = nanos.getAsLong();
     }
@@ -64,15 +73,34 @@ final class LocalJob {
         return entry;
     }
 
+    boolean isTemporary() {
+        return entry.lifespan().isTemporary();
+    }
+
+    /// Those of the processes that have neither announced their end nor ended through silence.
+    private Stream<Report> reports() {
+        return connections.values().stream()
+                .filter(each -> processes.isActive(each.process().id()));
+    }
+
     /// The processes of a job can have different sources, for example during a rolling update.
-    void update(JobConnection connection, Report report) {
-        reports.put(connection, report);
-        JobEntry newest = JobDescriptions.union(
-                reports.values().stream().map(Report::entry).toList());
+    ///
+    /// @return whether the entry or the processes have changed
+    boolean update(JobConnection connection, Report report) {
+        connections.put(connection, report);
+        boolean hasOtherProcesses =
+                processes.reported(report.process(), !report.result().cursor().isEmpty());
+        sharedNanos = hasOtherProcesses ? nanos.getAsLong() : sharedNanos;
+        JobEntry before = entry;
+        JobEntry newest = JobDescriptions.union(Stream.concat(
+                        processes.lacksOne() ? Stream.of(entry) : Stream.of(),
+                        connections.values().stream().map(Report::entry))
+                .toList());
         installed = installed.filter(_ -> newest.prefixes().equals(entry.prefixes()));
         entry = newest;
         refusal = report.result().cursor().isEmpty() ? refusal : "";
         mayHaveChanged &= report.result().cursor().isEmpty() || report.result().isBehind();
+        return hasOtherProcesses || !entry.equals(before);
     }
 
     /// The map forgets a deletion after a while, and the message of a write that was replaced. So an earlier answer
@@ -85,8 +113,13 @@ final class LocalJob {
         installed = known.or(() -> found);
     }
 
-    void disconnect(JobConnection connection, String reason, boolean hasUnreportedKeys) {
-        Report last = reports.remove(connection);
+    void disconnect(JobConnection connection, String reason, boolean isByProgram, boolean hasUnreportedKeys) {
+        Report last = connections.remove(connection);
+        if (last != null
+                && connections.values().stream()
+                        .noneMatch(each -> each.process().id() == last.process().id())) {
+            processes.disconnected(last.process().id(), isByProgram);
+        }
         mayHaveChanged |= hasUnreportedKeys || last != null && last.result().isBehind();
         if (last != null && (entry.isOld() || !last.result().cursor().isEmpty())) {
             stoppedNanos = nanos.getAsLong();
@@ -96,16 +129,38 @@ final class LocalJob {
     }
 
     boolean isConnected() {
-        return !reports.isEmpty();
+        return reports().findAny().isPresent();
+    }
+
+    /// Whether it is temporary, and none of its processes counts any more.
+    boolean hasEnded() {
+        return isTemporary() && !isConnected() && !processes.lacksOne();
+    }
+
+    /// See [dev.rumor.consumers.ConsumerRegistry.Local#running].
+    List<Long> running() {
+        return Stream.concat(
+                        processes.running(),
+                        reports().map(each -> each.process().id()))
+                .distinct()
+                .toList();
+    }
+
+    /// Whether several processes have run this durable job for longer than a take-over needs.
+    boolean isShared() {
+        return !isTemporary()
+                && processes.countWorking() > 1
+                && since(sharedNanos).compareTo(RECONNECT_TIME) >= 0;
     }
 
     boolean isWatching() {
-        return reports.values().stream().anyMatch(Report::isWatching);
+        return reports().anyMatch(Report::isWatching);
     }
 
     /// Whether the job is away for longer than a new connection needs.
     boolean isOverdue() {
-        return !isConnected() && (!refusal.isEmpty() || since(stoppedNanos).compareTo(RECONNECT_TIME) >= 0);
+        boolean isAway = isConnected() ? processes.hasCrashed() : !hasEnded();
+        return isAway && (!refusal.isEmpty() || since(stoppedNanos).compareTo(RECONNECT_TIME) >= 0);
     }
 
     private Duration since(long start) {
@@ -117,7 +172,9 @@ final class LocalJob {
     }
 
     String describeStop() {
-        if (!refusal.isEmpty()) {
+        if (isConnected()) {
+            return "stopped: one of its processes is missing";
+        } else if (!refusal.isEmpty()) {
             return "stopped: the node has ended its watch: " + refusal;
         }
         Duration time = Duration.ofSeconds(Math.max(1, since(stoppedNanos).toSeconds()));
@@ -127,18 +184,17 @@ final class LocalJob {
     Answer status() {
         if (entry.isOld()) {
             return new Answer(State.UNKNOWN.label(), "unknown: the job runs release 0.5", Optional.empty());
-        } else if (!isConnected()) {
+        } else if (!isConnected() || processes.lacksOne()) {
             return status(State.STOPPED, describeStop());
-        } else if (reports.values().stream().anyMatch(this::isSilent)) {
+        } else if (reports().anyMatch(this::isSilent)) {
             return status(State.STUCK, "stuck: silent for more than a minute");
         }
-        Optional<String> restart = reports.values().stream()
-                .flatMap(each -> describeRestart(each).stream())
-                .findFirst();
+        Optional<String> restart =
+                reports().flatMap(each -> describeRestart(each).stream()).findFirst();
         if (restart.isPresent()) {
             return status(State.RUNNING, restart.get());
         }
-        return reports.values().stream()
+        return reports()
                 .map(each -> each.result().failure().isEmpty()
                         ? each.problem()
                         : each.result().failure())
@@ -157,7 +213,7 @@ final class LocalJob {
     }
 
     Stream<JobReport.Activity> activities() {
-        return reports.values().stream().map(Report::activity);
+        return reports().map(Report::activity);
     }
 
     private boolean isSilent(Report report) {
@@ -165,10 +221,13 @@ final class LocalJob {
     }
 
     private String describeRun() {
-        if (reports.values().stream().anyMatch(each -> each.result().cursor().isEmpty())) {
+        if (reports().anyMatch(each -> each.result().cursor().isEmpty())) {
             return "starting";
         }
-        return reports.values().stream().anyMatch(each -> each.result().isBehind()) ? "applying a change" : "running";
+        long count = processes.countWorking();
+        return reports().anyMatch(each -> each.result().isBehind())
+                ? "applying a change"
+                : count > 1 ? "running (" + count + " processes)" : "running";
     }
 
     private Answer status(State state, String description) {
@@ -177,13 +236,17 @@ final class LocalJob {
 
     /// @param contains whether a cursor contains the awaited change
     Answer result(Predicate<String> contains) {
-        if (!isConnected()) {
+        if (hasEnded()) {
+            return result(ConsumerResult.State.WAITING, "ending");
+        } else if (!isConnected()) {
             return result(ConsumerResult.State.STOPPED, describeStop());
         } else if (entry.isOld()) {
             return result(ConsumerResult.State.UNKNOWN, status().description());
         }
-        Answer worst = result(ConsumerResult.State.HANDLED, "handled");
-        for (Report each : reports.values()) {
+        Answer worst = processes.lacksOne()
+                ? result(ConsumerResult.State.STOPPED, describeStop())
+                : result(ConsumerResult.State.HANDLED, "handled");
+        for (Report each : reports().toList()) {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
                 Answer plain = failure.isEmpty()

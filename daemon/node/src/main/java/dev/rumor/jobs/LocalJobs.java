@@ -2,26 +2,35 @@ package dev.rumor.jobs;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.Pacing;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consumers.ConsumerRegistry;
 import dev.rumor.doctor.WatcherStates;
-import dev.rumor.protocol.log.Origin;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedJob;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -30,13 +39,27 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// The jobs of this node, also the stopped ones. Their entries are all that the node stores of them, so a job retains
-/// no records. Any thread can use this class.
-public final class LocalJobs {
+/// The jobs of this node, also the stopped ones. A job repeats its result for each connection, so the node stores only
+/// its entry and its processes, and retains no records for it. Any thread can use this class.
+public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
+
+    /// The node, as far as the jobs change it. No method may block.
+    interface Host {
+
+        /// Saves and publishes the jobs soon.
+        CompletableFuture<Void> changed();
+
+        /// Fails unless all members know temporary jobs.
+        CompletableFuture<Void> allowTemporary();
+
+        /// See [ConsumerRegistry#isCurrent].
+        boolean isCurrent(Known<JobEntry> own);
+    }
 
     private final String self;
     private final LongSupplier nanos;
@@ -46,7 +69,7 @@ public final class LocalJobs {
 
     private final Map<Long, LocalJob> jobs = new HashMap<>();
     private final Set<Connection> connections = new LinkedHashSet<>();
-    private Supplier<CompletableFuture<Void>> publish = () -> CompletableFuture.completedFuture(null);
+    private final Host host;
     private Consumer<String> removed = _ -> {};
     private boolean isLoaded;
 
@@ -54,17 +77,40 @@ public final class LocalJobs {
     private OptionalLong reloadedNanos = OptionalLong.empty();
 
     /// @param searches runs the searches for the installed change in their order
-    LocalJobs(String self, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
+    LocalJobs(String self, Host host, LongSupplier nanos, Supplier<JobKeys> keys, Executor searches, Logger log) {
         this.self = self;
+        this.host = host;
         this.nanos = nanos;
         this.keys = keys;
         this.searches = searches;
         this.log = log;
     }
 
-    /// @param publisher writes the [#entries] soon, and must not block
-    synchronized void onChange(Supplier<CompletableFuture<Void>> publisher) {
-        publish = publisher;
+    /// The name of the entry of a job.
+    static String name(long id) {
+        return HexFormat.of().toHexDigits(id);
+    }
+
+    /// 0 for an invalid name, which no job has.
+    static long id(String name) {
+        return name.matches("[0-9a-f]{16}") ? HexFormat.fromHexDigitsToLong(name) : 0;
+    }
+
+    synchronized void restore(List<SavedJob> saved) {
+        saved.forEach(each -> jobs.computeIfAbsent(each.id(), _ -> new LocalJob(each.entry(), nanos))
+                .processes
+                .restore(each.processes()));
+    }
+
+    synchronized List<SavedJob> save() {
+        return new TreeMap<>(jobs)
+                .entrySet().stream()
+                        .filter(each -> !each.getValue().entry().isOld())
+                        .map(each -> new SavedJob(
+                                each.getKey(),
+                                each.getValue().entry(),
+                                each.getValue().processes.save()))
+                        .toList();
     }
 
     /// @param listener gets the name of the job
@@ -72,26 +118,80 @@ public final class LocalJobs {
         removed = listener;
     }
 
-    /// Only the first call has an effect. The entry of an earlier data directory is not restored, because its member
-    /// is gone.
-    synchronized void load(List<KnownJob> known, Supplier<Origin> origin) {
+    /// A durable job of an earlier data directory is not restored, because its member is gone.
+    @Override
+    public synchronized void adopt(List<Known<JobEntry>> entries) {
+        for (Known<JobEntry> each : entries) {
+            Lifespan lifespan = each.entry().lifespan();
+            if (!jobs.containsKey(id(each.name())) && (lifespan.isTemporary() || host.isCurrent(each))) {
+                LocalJob job = new LocalJob(each.entry(), nanos);
+                jobs.put(id(each.name()), job);
+                if (lifespan.isTemporary()) {
+                    job.processes.await(lifespan);
+                }
+                host.changed();
+            }
+        }
         if (!isLoaded) {
             isLoaded = true;
-            known.stream()
-                    .filter(each -> each.writer().equals(origin.get()))
-                    .forEach(each -> jobs.put(each.id(), new LocalJob(each.entry(), nanos)));
-            connections.forEach(Connection::update);
+            List.copyOf(connections).forEach(Connection::update);
         }
     }
 
-    synchronized boolean isLoaded() {
-        return isLoaded;
+    @Override
+    public synchronized Map<String, JobEntry> entries() {
+        return jobs.entrySet().stream()
+                .collect(Collectors.toMap(
+                        each -> name(each.getKey()), each -> each.getValue().entry()));
     }
 
-    /// A job of release 0.5 cannot say that its file is gone, so the node knows it only while it runs.
-    synchronized Map<Long, JobEntry> entries() {
-        jobs.values().removeIf(each -> each.entry().isOld() && each.isOverdue());
-        return map(LocalJob::entry);
+    @Override
+    public synchronized List<Long> running(String name) {
+        return Optional.ofNullable(jobs.get(id(name))).map(LocalJob::running).orElse(List.of());
+    }
+
+    synchronized boolean needsTicks() {
+        return jobs.values().stream()
+                .anyMatch(each -> each.entry().isOld() || each.processes.needsTicks(each.isTemporary()));
+    }
+
+    /// Call this each second while the node is ready. A job of release 0.5 cannot say that its file is gone, so the
+    /// node
+    /// knows it only while it runs.
+    synchronized void tick() {
+        boolean hasChanged = false;
+        for (LocalJob each : jobs.values()) {
+            hasChanged |= each.processes.tick(each.isTemporary());
+        }
+        hasChanged |= jobs.values().removeIf(each -> each.entry().isOld() && each.isOverdue());
+        if (drop((_, job) -> job.isTemporary() && job.processes.isEmpty(), "with its last process") || hasChanged) {
+            host.changed();
+        }
+    }
+
+    /// See [dev.rumor.api.Consumers#endProcess].
+    public synchronized void endProcess(long process) {
+        endProcess(process, _ -> true);
+    }
+
+    private void endProcess(long process, Predicate<LocalJob> isSelected) {
+        jobs.values().stream()
+                .filter(isSelected)
+                .flatMap(each -> each.processes.find(process).stream())
+                .forEach(state -> {
+                    state.ending();
+                    host.changed();
+                });
+    }
+
+    /// The node stops, so the temporary jobs whose processes have announced their end do not wait any longer.
+    public synchronized void endClosed() {
+        drop((_, job) -> job.hasEnded(), "with its last process");
+    }
+
+    /// The node has left the cluster.
+    synchronized void clear() {
+        jobs.clear();
     }
 
     synchronized <T> Map<Long, T> map(Function<LocalJob, T> mapper) {
@@ -103,7 +203,7 @@ public final class LocalJobs {
     /// The jobs that are no gates now, because they have ended, are refused, or cannot start.
     public synchronized List<JobWatch> stopped() {
         return jobs.values().stream()
-                .filter(each -> !each.isWatching() && !each.entry().isOld())
+                .filter(each -> !each.isWatching() && !each.entry().isOld() && !each.hasEnded())
                 .map(each -> new JobWatch(each.entry().name(), each.entry().prefixes(), true))
                 .toList();
     }
@@ -118,12 +218,21 @@ public final class LocalJobs {
                         "start 'rumor apply' or read its log, or retire the job with: rumor consumers remove "
                                 + shellWord(JobStatus.PREFIX + each.entry().name()) + " --host " + self));
         Stream<Finding> surplus = connections.stream()
-                .filter(each -> isLoaded && each.report != null && each.job == null)
+                .filter(each -> isLoaded
+                        && each.report != null
+                        && each.job == null
+                        && !each.report.process().isTemporary())
                 .map(each -> finding(
                         MalformedException.quote(each.name),
                         "no command waits for it, because a node remembers at most " + JobCodec.MAX_JOBS + " jobs",
                         "remove stopped jobs with 'rumor consumers remove', or combine jobs"));
-        return Stream.concat(stopped, surplus).toList();
+        Stream<Finding> shared = jobs.values().stream()
+                .filter(LocalJob::isShared)
+                .map(each -> finding(
+                        each.entry().name(),
+                        "several processes run it",
+                        "if each has a program of its own, start them with 'rumor apply --temporary'"));
+        return Stream.of(stopped, surplus, shared).flatMap(each -> each).toList();
     }
 
     /// @param examiner returns why a job with these settings and rights cannot take turns
@@ -168,17 +277,34 @@ public final class LocalJobs {
         return text.matches("[\\w.:@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    /// Removes the stopped jobs of a client whose files are gone. The result is false if one is connected.
+    /// Removes the stopped jobs of a client whose files are gone. The result is false if one may still be running.
     public synchronized CompletableFuture<Boolean> retain(String client, JobFiles files) {
-        Predicate<LocalJob> isGone = job -> job.entry().client().equals(client)
+        endProcess(
+                files.process().id(),
+                job -> job.isTemporary() && !files.defines(job.entry().file(), false));
+        Predicate<LocalJob> isGone = job -> !job.isTemporary()
+                && job.entry().client().equals(client)
                 && files.lacksJob(job.entry().file(), job.entry().directory());
-        CompletableFuture<Void> written = remove((_, job) -> isGone.test(job), "because its file no longer defines it");
+        // Another process can have the same path but other files.
+        drop(
+                (_, job) -> isGone.test(job)
+                        && job.processes
+                                .missing()
+                                .allMatch(each -> each.hasCrashed() && each.precedes(files.process())),
+                "because its file no longer defines it");
         boolean isComplete = jobs.values().stream().noneMatch(isGone);
-        return written.thenApply(_ -> isComplete);
+        return host.changed().thenApply(_ -> isComplete);
     }
 
     /// Removes only stopped jobs. The future completes when no entry of a removed job is left.
-    synchronized CompletableFuture<Void> remove(BiPredicate<Long, LocalJob> isSelected, String cause) {
+    synchronized CompletableFuture<Void> remove(List<Long> ids) {
+        drop((id, _) -> ids.contains(id), "as requested by a client");
+        return host.changed();
+    }
+
+    /// Returns whether it has removed a job.
+    private boolean drop(BiPredicate<Long, LocalJob> isSelected, String cause) {
+        int before = jobs.size();
         Map.copyOf(jobs).forEach((id, job) -> {
             if (!job.isConnected() && isSelected.test(id, job)) {
                 jobs.remove(id);
@@ -186,7 +312,7 @@ public final class LocalJobs {
                 log.info("removed the job '{}' {}", job.entry().name(), cause);
             }
         });
-        return publish.get();
+        return jobs.size() < before;
     }
 
     /// @param rights the current ones of the client
@@ -211,6 +337,11 @@ public final class LocalJobs {
 
         /// Null until the entries are loaded, and while the node has too many jobs.
         private @Nullable LocalJob job;
+
+        private final CompletableFuture<Void> registered = new CompletableFuture<>();
+
+        /// Null until a temporary job has reported.
+        private @Nullable CompletableFuture<Void> allowed;
 
         private JobReport.Result searched = JobReport.Result.NONE;
 
@@ -248,6 +379,11 @@ public final class LocalJobs {
             }
         }
 
+        @Override
+        public CompletableFuture<Void> registered() {
+            return registered;
+        }
+
         private boolean isReloading() {
             return report != null && report.activity().interruptsProgram();
         }
@@ -259,22 +395,62 @@ public final class LocalJobs {
 
         private void update() {
             JobReport current = report;
-            if (current == null || !isLoaded) {
+            if (current == null || !isLoaded || current.process().isTemporary() && !mayBeTemporary()) {
                 return;
             }
-            LocalJob own = job == null ? findOrCreate(current) : job;
+            // The node can have forgotten a silent temporary job.
+            boolean isKnown = job != null && jobs.containsValue(job);
+            LocalJob own = isKnown ? job : findOrCreate(current);
             job = own;
-            if (own != null) {
-                JobEntry before = own.entry();
-                JobEntry entry = JobDescriptions.entry(name, current, rights.get(), before.prefixes());
-                own.update(
-                        this,
-                        new LocalJob.Report(
-                                entry, current.result(), current.activity(), problem, isWatching, reportNanos));
-                if (!own.entry().equals(before)) {
-                    publish.get();
-                }
-                search(own, current.result(), entry.prefixes());
+            if (own == null) {
+                refuse(current);
+                return;
+            }
+            JobEntry entry = JobDescriptions.entry(
+                    name, current, rights.get(), own.entry().prefixes());
+            boolean hasChanged = own.update(
+                    this,
+                    new LocalJob.Report(
+                            entry,
+                            current.process(),
+                            current.result(),
+                            current.activity(),
+                            problem,
+                            isWatching,
+                            reportNanos));
+            if (hasChanged || !isKnown) {
+                // A job also runs if its node cannot write.
+                host.changed().whenComplete((_, _) -> registered.complete(null));
+            }
+            search(own, current.result(), entry.prefixes());
+        }
+
+        private boolean mayBeTemporary() {
+            if (allowed == null) {
+                allowed = host.allowTemporary();
+                allowed.whenCompleteAsync(
+                        (_, failure) -> {
+                            synchronized (LocalJobs.this) {
+                                if (failure != null) {
+                                    registered.completeExceptionally(failure);
+                                }
+                                update();
+                            }
+                        },
+                        searches);
+            }
+            return allowed.state() == Future.State.SUCCESS;
+        }
+
+        /// A durable job still runs, and has a finding.
+        private void refuse(JobReport surplus) {
+            if (surplus.process().isTemporary()) {
+                registered.completeExceptionally(new NodeException(
+                        ErrorCode.QUOTA,
+                        "a node remembers at most " + JobCodec.MAX_JOBS + " jobs, and " + ConsumerOptions.MAX_TEMPORARY
+                                + " processes of each"));
+            } else {
+                registered.complete(null);
             }
         }
 
@@ -282,7 +458,8 @@ public final class LocalJobs {
         /// because it could otherwise report a success for it.
         private @Nullable LocalJob findOrCreate(JobReport first) {
             Rights client = rights.get();
-            String place = first.directory().isEmpty() ? first.file() : first.directory();
+            String place =
+                    first.process().isTemporary() ? "" : first.directory().isEmpty() ? first.file() : first.directory();
             long ofClient = JobDescriptions.id(name, place, client.name());
             long shared = JobDescriptions.id(name, place);
             LocalJob other = jobs.get(shared);
@@ -292,9 +469,13 @@ public final class LocalJobs {
             long id = first.file().isEmpty() ? ~ofClient : isForeign || jobs.containsKey(ofClient) ? ofClient : shared;
             if (!jobs.containsKey(id) && jobs.size() < JobCodec.MAX_JOBS) {
                 jobs.put(id, new LocalJob(JobDescriptions.entry(name, first, client, List.of()), nanos));
-                publish.get();
             }
-            return jobs.get(id);
+            LocalJob found = jobs.get(id);
+            boolean isFull = found != null
+                    && found.isTemporary()
+                    && found.processes.size() >= ConsumerOptions.MAX_TEMPORARY
+                    && found.processes.find(first.process().id()).isEmpty();
+            return isFull ? null : found;
         }
 
         private void search(LocalJob own, JobReport.Result result, List<String> prefixes) {
@@ -317,12 +498,13 @@ public final class LocalJobs {
         }
 
         @Override
-        public void close(String reason) {
+        public void close(String reason, boolean isByProgram) {
             synchronized (LocalJobs.this) {
                 connections.remove(this);
                 setReport(null);
                 if (job != null) {
-                    job.disconnect(this, reason, hasUnreportedKeys);
+                    job.disconnect(this, reason, isByProgram, hasUnreportedKeys);
+                    host.changed();
                 }
             }
         }

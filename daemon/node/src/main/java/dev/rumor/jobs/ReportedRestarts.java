@@ -3,12 +3,15 @@ package dev.rumor.jobs;
 import dev.rumor.client.JobReport.Activity;
 import dev.rumor.client.Pacing;
 import dev.rumor.state.rollout.JobRestarts;
+import dev.rumor.wire.entries.JobEntry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Gives the rollouts the reloads of the jobs of this member, and the pacing of those of all members.
-record ReportedRestarts(LocalJobs local, JobRegistry registry) implements JobRestarts {
+record ReportedRestarts(LocalJobs local, Supplier<Stream<JobEntry>> entries) implements JobRestarts {
 
     @Override
     public long reloadAgeNanos() {
@@ -28,8 +31,7 @@ record ReportedRestarts(LocalJobs local, JobRegistry registry) implements JobRes
     /// The entries do not say which jobs belong to one service, so the strictest limit applies to all of them.
     @Override
     public Duration longestTime(List<String> keys, int stages) {
-        List<Pacing> all = registry.all().stream()
-                .map(KnownJob::entry)
+        List<Pacing> all = entries.get()
                 .filter(job -> job.pacing().isPresent() && keys.stream().anyMatch(job::uses))
                 .flatMap(job -> job.pacing().stream())
                 .toList();

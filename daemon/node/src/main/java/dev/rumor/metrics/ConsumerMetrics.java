@@ -4,12 +4,15 @@ import dev.rumor.host.ConsumerCounts;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Gauges for the consumers of a node.
+/// Meters for the consumers of a node.
 @NullMarked
 final class ConsumerMetrics {
 
     private static final String UNHEALTHY =
             "Consumers of this node that are stuck, failing, or stopped while records wait for them.";
+
+    private static final String UNHANDLED =
+            "Records that a consumer of this node has not handled. A gap counts as one.";
 
     private volatile Supplier<ConsumerCounts> source = () -> ConsumerCounts.NONE;
 
@@ -27,6 +30,12 @@ final class ConsumerMetrics {
                 "records",
                 "Records that the consumers of this node have not acknowledged.",
                 () -> source.get().lag());
+        meters.counter(
+                "consumers.unhandled", "records", UNHANDLED, () -> source.get().failed(), "outcome", "failed");
+        meters.counter(
+                "consumers.unhandled", "records", UNHANDLED, () -> source.get().lost(), "outcome", "lost");
+        meters.counter(
+                "consumers.unhandled", "records", UNHANDLED, () -> source.get().skipped(), "outcome", "skipped");
     }
 
     void setSource(Supplier<ConsumerCounts> counts) {

@@ -1,9 +1,11 @@
 package dev.rumor.node;
 
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledger;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
@@ -34,6 +36,7 @@ final class EmbeddedConsumer implements RecordConsumer {
 
     private final EmbeddedSession session;
     private final ConsumerOptions options;
+    private final ClientProcess process;
     private final ContactChanges contact = new ContactChanges();
     private final CursorTracker position = new CursorTracker("");
     private volatile Link link;
@@ -44,15 +47,18 @@ final class EmbeddedConsumer implements RecordConsumer {
     EmbeddedConsumer(EmbeddedSession session, ConsumerOptions options) {
         this.session = session;
         this.options = options;
-        this.link = open(session, options);
+        this.process = ClientProcess.create("", options.isTemporary());
+        this.link = open(false);
         this.nextBatch = request(link.stream);
     }
 
-    private static Link open(EmbeddedSession session, ConsumerOptions options) {
+    private Link open(boolean resumes) {
         long number = ThreadLocalRandom.current().nextLong() | 1;
-        ConsumerStream stream = Rumor.await(session.consumers().open(options, number));
-        Acknowledger.Sender sender =
-                (batch, awaitsSave) -> session.consumers().acknowledge(options.name(), number, batch, awaitsSave);
+        ConsumerStream stream =
+                Rumor.await(session.consumers().open(options, new ConsumerConnection(process, number, resumes)));
+        long owner = process.isTemporary() ? process.id() : 0;
+        Acknowledger.Sender sender = (batch, awaitsSave) ->
+                session.consumers().acknowledge(options.name(), owner, number, batch, awaitsSave);
         return new Link(stream, new Acknowledger(sender, Runnable::run, stream::close));
     }
 
@@ -104,7 +110,7 @@ final class EmbeddedConsumer implements RecordConsumer {
         } else if (reason.code() == ErrorCode.CONDITION_FAILED) {
             throw Rumor.translate(reason);
         } else {
-            link = open(session, options);
+            link = open(true);
             nextBatch = request(link.stream);
             if (isClosed) {
                 link.stream.close();

@@ -1,6 +1,7 @@
 package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
+import dev.rumor.consumers.ConsumerRegistry;
 import dev.rumor.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.doctor.RevokedSigners;
@@ -11,7 +12,6 @@ import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.OwnLineage;
 import dev.rumor.jobs.JobsFeature;
-import dev.rumor.jobs.KnownJob;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeRequests;
@@ -90,22 +90,19 @@ final class NodeAssembly {
         Optional<AccessFeature> accessFeature = newAccess(queries, keys);
         Optional<ClusterAccess> access = accessFeature.map(AccessFeature::access);
         Doctor doctor = newDoctor(queries, keys, access);
+        boolean leavesAtStop = options.keys().isEphemeral() || options.keys().isTransient();
+        var parts = new ConsumerRegistry.Parts(host, name, keys, queries, leavesAtStop);
         ConsumersFeature consumers = new ConsumersFeature(
-                host, name, keys.owned(), queries, options.services().dataDir(), log);
-        doctor.addFindings(consumers::findings);
-        JobsFeature jobs = new JobsFeature(host, name, keys, queries, log);
+                parts, options.services().dataDir(), client -> security == null || security.mayConnect(client), log);
+        doctor.addFindings(consumers.findings()::all);
+        JobsFeature jobs = new JobsFeature(parts, consumers.files(), log);
         doctor.watchers().setJobFindings(jobs.local()::findings);
         RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
         doctor.addFindings(restarts::findings);
         doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
         rollouts.setRestarts(jobs.restarts());
-        access.ifPresent(each -> doctor.addFindings(() -> RevokedSigners.of(
-                name,
-                jobs.cluster().all().stream()
-                        .filter(job -> job.host().equals(name))
-                        .map(KnownJob::entry)
-                        .toList(),
-                each.clients())));
+        access.ifPresent(each -> doctor.addFindings(
+                () -> RevokedSigners.of(name, List.copyOf(jobs.local().entries().values()), each.clients())));
         rollouts.localUsers().setStoppedJobs(jobs.local()::stopped);
         Consumer<String> forgetUse = rollouts.localUsers()::forgetJob;
         jobs.local().onRemoval(forgetUse.andThen(restarts::jobRemoved));

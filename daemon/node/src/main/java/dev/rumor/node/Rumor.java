@@ -292,6 +292,17 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.consumers().handling(requireNonNull(id, "id")));
     }
 
+    /// See [dev.rumor.client.RumorClient#awaitHandling(RecordId, Duration)].
+    public CompletableFuture<Handling> awaitHandling(RecordId id, Duration within) {
+        return forApplication(session.consumers()
+                .await(requireNonNull(id, "id"), Optional.empty(), requireNonNull(within, "within")));
+    }
+
+    /// See [dev.rumor.client.RumorClient#dismissFailures].
+    public CompletableFuture<List<String>> dismissFailures(String name, String host) {
+        return forApplication(session.consumers().dismiss(requireNonNull(name, "name"), requireNonNull(host, "host")));
+    }
+
     /// See [dev.rumor.client.RumorClient#consumers].
     public CompletableFuture<List<ConsumerStatus>> consumers(String host) {
         return forApplication(session.consumers().list(requireNonNull(host, "host")));
@@ -730,7 +741,8 @@ public final class Rumor implements AutoCloseable {
     /// Stops the node. This takes at most ten seconds, even if other members or the disk are slow.
     ///
     /// A node with a data directory remains a member of the cluster. An ephemeral or transient node leaves the
-    /// cluster. If no other member has its records, it logs a warning, and [#ended] completes with the reason.
+    /// cluster. If no other member has its records, it logs a warning, and [#ended] completes with the reason. If
+    /// other programs are connected to its consumers or jobs, it first gives them three more seconds to close.
     @Override
     public void close() {
         stop().join();

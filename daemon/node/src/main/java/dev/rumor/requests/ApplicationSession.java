@@ -180,6 +180,9 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     @Override
     public CompletableFuture<Void> stop(boolean leaves) {
         broadcasts.endBatch();
-        return leaves ? new FinalDeparture(parts).run() : parts.node().close();
+        return new ProgramsAtStop(parts)
+                .prepareStop(leaves)
+                .thenCompose(_ ->
+                        leaves ? new FinalDeparture(parts).run() : parts.node().close());
     }
 }

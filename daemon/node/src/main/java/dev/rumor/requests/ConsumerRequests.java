@@ -1,31 +1,43 @@
 package dev.rumor.requests;
 
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.SentRecord;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consumers.AwaitedRecord;
 import dev.rumor.consumers.ClusterConsumers;
 import dev.rumor.consumers.ConsumerClient;
-import dev.rumor.consumers.KnownConsumer;
 import dev.rumor.consumers.LocalConsumers;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
+import dev.rumor.wire.records.RecordCodec;
 import dev.rumor.wire.records.StoredRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,7 +55,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         return session.parts.consumers().local();
     }
 
-    private ClusterConsumers cluster() {
+    private ClusterConsumers<ConsumerEntry, ConsumerStatus> cluster() {
         return session.parts.consumers().cluster();
     }
 
@@ -54,98 +66,234 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
     <T> CompletableFuture<T> ask(Consumer<Answer<T>> question) {
         return session.start(answer -> {
-            cluster().admit(answer, false);
+            session.parts.consumers().admit(answer, false);
             whenConsumersAreKnown(answer, () -> question.accept(answer));
         });
     }
 
     @Override
-    public CompletableFuture<ConsumerStream> open(ConsumerOptions options, long connection) {
-        Supplier<Optional<String>> denial = () -> TopicRights.denialOfAll(rights(), options.topics());
+    public CompletableFuture<ConsumerStream> open(ConsumerOptions options, ConsumerConnection connection) {
+        ConsumerClient client = client(connection, () -> TopicRights.denialOfAll(rights(), options.topics()));
         return session.start(answer -> {
-            Checks.allow(denial.get());
-            Runnable open = () -> local().open(options, new ConsumerClient(rights().name(), connection, denial))
-                    .whenComplete((stream, failure) -> {
-                        if (failure != null) {
-                            answer.failed(NodeException.of(failure));
-                        } else if (!answer.complete(stream)) {
-                            stream.close();
-                        }
-                    });
+            Checks.allow(client.denial().get());
+            if (options.isTemporary() && connection.process().id() == 0) {
+                throw new NodeException(ErrorCode.INVALID, "a temporary consumer needs the id of its process");
+            }
+            Runnable open = () -> local().open(options, client).whenComplete((stream, failure) -> {
+                if (failure != null) {
+                    answer.failed(NodeException.of(failure));
+                } else if (!answer.complete(stream)) {
+                    stream.closedByProgram();
+                }
+            });
+            Runnable create = () -> session.records.whenStartIsKnown(options.from(), answer, open);
             answer.runOnLoop(() -> {
-                if (local().exists(options.name())) {
+                if (local().exists(options.name(), connection.process().id())) {
                     open.run();
+                } else if (options.isTemporary()) {
+                    whenConsumersAreKnown(
+                            answer,
+                            () -> session.parts
+                                    .keys()
+                                    .raiseVersion(ClusterVersion.V0_7, answer.then(_ -> answer.runOnLoop(create))));
                 } else {
-                    whenConsumersAreKnown(answer, () -> session.records.whenStartIsKnown(options.from(), answer, open));
+                    whenConsumersAreKnown(answer, create);
                 }
             });
         });
     }
 
+    private ConsumerClient client(ConsumerConnection connection, Supplier<Optional<String>> denial) {
+        return new ConsumerClient(
+                rights().name(), connection, session.keys.client() == ApplicationSession.APPLICATION, denial);
+    }
+
     @Override
     public CompletableFuture<Boolean> acknowledge(
-            String name, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
+            String name, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
         return session.start(answer -> {
-            ConsumerClient client = new ConsumerClient(rights().name(), connection, Optional::empty);
+            ConsumerClient client = client(
+                    new ConsumerConnection(new ClientProcess(process, "", false), connection, true), Optional::empty);
             answer.runOnLoop(
                     () -> local().acknowledge(name, client, batch, awaitsSave).thenAccept(answer::succeeded));
         });
     }
 
+    @Override
+    public CompletableFuture<Boolean> endProcess(long process) {
+        return session.start(answer -> answer.runOnLoop(() -> {
+            if (process != 0) {
+                local().endProcess(process);
+                session.parts.jobs().local().endProcess(process);
+            }
+            answer.succeeded(true);
+        }));
+    }
+
+    // --- results
+
+    static long deadline(Duration within) {
+        return System.nanoTime() + Checks.parse(() -> Wait.all(within)).within().toNanos();
+    }
+
     CompletableFuture<Handling> broadcast(String topic, byte[] payload, Duration within) {
         return session.start(answer -> {
             Checks.allow(rights().denial(Rights.Action.WRITE, topic));
-            long deadline = System.nanoTime()
-                    + Checks.parse(() -> Wait.all(within)).within().toNanos();
+            long deadline = deadline(within);
             Run.Draft draft = new Run.Draft(List.of(Checks.encode(topic, payload, session.parts.maxPayload())));
-            int checksum = Subject.checksum(payload);
-            cluster().admit(answer, true);
+            int checksum = SentRecord.checksum(payload);
+            session.parts.consumers().admit(answer, true);
             whenConsumersAreKnown(answer, () -> {
-                List<KnownConsumer> known = cluster().beforeBroadcast(topic);
-                Callback<Acknowledgement> stored = answer.then(result -> answer.onCancel(
-                        cluster().await(subject(result.first(), topic, checksum), known, deadline, answer::succeeded)));
+                cluster().members().requireRelease06();
+                Callback<Acknowledgement> stored = answer.then(result -> collect(
+                        new SentRecord(result.first(), topic, checksum),
+                        Long.MAX_VALUE,
+                        true,
+                        OptionalLong.of(deadline),
+                        answer));
                 answer.onCancel(session.parts.handler().broadcast(draft, Wait.local(), stored)::cancel);
             });
         });
     }
 
-    private Subject subject(RecordId id, String topic, int checksum) {
-        return new Subject(Checks.origin(id), id.number(), topic, checksum, rights().mayRead(topic));
+    /// @param isVerified whether the node knows that the record has this topic
+    /// @param deadline empty for the present results
+    private void collect(
+            SentRecord sent, long millis, boolean isVerified, OptionalLong deadline, Answer<Handling> answer) {
+        RecordId id = sent.id();
+        var subject = new Subject(
+                Checks.origin(id),
+                id.number(),
+                sent.topic(),
+                sent.checksum(),
+                isVerified && rights().mayRead(sent.topic()));
+        AwaitedRecord record = new AwaitedRecord(subject, millis);
+        Consumer<List<ConsumerResult>> done = results -> answer.succeeded(new Handling(id, results));
+        answer.onCancel(
+                deadline.isPresent()
+                        ? cluster().await(record, deadline.getAsLong(), done)
+                        : cluster().examine(record, done));
     }
 
     @Override
     public CompletableFuture<Handling> handling(RecordId id) {
-        return ask(answer -> {
-            if (id.number() < 1) {
-                throw new NodeException(ErrorCode.INVALID, "the number of a record must be 1 or more");
-            }
-            session.parts
-                    .subscriptions()
-                    .findRun(Checks.origin(id), id.number())
-                    .thenAccept(run -> answer.run(_ -> examine(id, run, answer)));
+        return ask(answer -> find(id, Optional.empty(), OptionalLong.empty(), answer));
+    }
+
+    @Override
+    public CompletableFuture<Handling> await(RecordId id, Optional<SentRecord> sent, Duration within) {
+        return session.start(answer -> {
+            long deadline = deadline(within);
+            session.parts.consumers().admit(answer, sent.isPresent());
+            whenConsumersAreKnown(answer, () -> find(id, sent, OptionalLong.of(deadline), answer));
         });
     }
 
-    private void examine(RecordId id, Optional<Run> found, Answer<Handling> answer) {
-        Run run = found.orElseThrow(() -> RecordRequests.notKnown("this node does not have the record ", id));
-        StoredRecord record = Subscriptions.recordOf(run, id.number()).orElse(null);
-        if (record == null) {
+    private void find(RecordId id, Optional<SentRecord> sent, OptionalLong deadline, Answer<Handling> answer) {
+        if (id.number() < 1) {
+            throw new NodeException(ErrorCode.INVALID, "the number of a record must be 1 or more");
+        }
+        session.parts
+                .subscriptions()
+                .findRun(Checks.origin(id), id.number())
+                .thenAccept(run -> answer.run(_ -> {
+                    Optional<StoredRecord> record = run.flatMap(found -> Subscriptions.recordOf(found, id.number()));
+                    if (run.isPresent() && record.isEmpty()) {
+                        awaitJobs(id, run.get(), deadline, answer);
+                        return;
+                    }
+                    SentRecord subject = record.map(found -> SentRecord.of(id, found.topic(), found.payload()))
+                            .or(() -> sent)
+                            .orElseThrow(() -> RecordRequests.notKnown("this node does not have the record ", id));
+                    if (!rights().mayRead(subject.topic()) && !rights().allows(Rights.Action.WRITE, subject.topic())) {
+                        // The message must not reveal the topic.
+                        throw new NodeException(
+                                ErrorCode.DENIED,
+                                "permission denied: client '" + rights().name()
+                                        + "' may neither read nor write the topic of this record");
+                    }
+                    cluster().members().requireRelease06();
+                    collect(
+                            subject,
+                            record.map(StoredRecord::timeMillis).orElse(Long.MAX_VALUE),
+                            record.isPresent(),
+                            deadline,
+                            answer);
+                }));
+    }
+
+    /// Only a wait concerns the jobs of a write, because they have no result for a single record.
+    private void awaitJobs(RecordId id, Run run, OptionalLong deadline, Answer<Handling> answer) {
+        if (deadline.isEmpty()) {
             answer.succeeded(new Handling(id, List.of()));
-        } else if (!rights().mayRead(record.topic()) && !rights().allows(Rights.Action.WRITE, record.topic())) {
-            // The message must not reveal the topic.
+            return;
+        }
+        List<String> keys = new ArrayList<>();
+        try {
+            for (LoggedRecord each : RecordCodec.stateRecords(run)) {
+                if (each.number() == id.number()) {
+                    each.decode().changes().stream()
+                            .map(Change::key)
+                            .filter(key -> !SystemKeys.contains(key))
+                            .forEach(keys::add);
+                }
+            }
+        } catch (InvalidStateException unknown) {
+            throw new NodeException(ErrorCode.NEEDS_UPGRADE, "this node cannot decode the write " + id);
+        }
+        JobRequests jobs = new JobRequests(session);
+        if (!keys.stream().allMatch(jobs::mayUseKeysIn)) {
+            // The message must not reveal a key.
             throw new NodeException(
                     ErrorCode.DENIED,
                     "permission denied: client '" + rights().name()
-                            + "' may neither read nor write the topic of this record");
-        } else {
-            Subject subject = subject(id, record.topic(), Subject.checksum(record.payload()));
-            answer.onCancel(cluster().examine(subject, record.timeMillis(), answer::succeeded));
+                            + "' may neither get nor set the keys of this record");
+        }
+        // The map can still lack a record that the log has.
+        session.keys.whenReadable(
+                id.toString(),
+                answer,
+                () -> answer.runOnLoop(() -> answer.onCancel(jobs.await(
+                        keys,
+                        Optional.empty(),
+                        deadline.getAsLong(),
+                        results -> answer.succeeded(new Handling(id, results))))));
+    }
+
+    // --- lists and removals
+
+    /// Members before release 0.6 would not answer.
+    private void requireRelease06(String host) {
+        if (!host.isEmpty() && !host.equals(session.localHost().name())) {
+            cluster().members().requireRelease06();
         }
     }
 
     @Override
     public CompletableFuture<List<ConsumerStatus>> list(String host) {
-        return ask(answer -> cluster().list(host, this::maySee, answer::succeeded));
+        return ask(answer -> {
+            requireRelease06(host);
+            cluster()
+                    .list(
+                            host,
+                            this::maySee,
+                            all -> answer.succeeded(
+                                    all.stream().map(ConsumerRequests::status).toList()));
+        });
+    }
+
+    private static ConsumerStatus status(ClusterConsumers.Listed<ConsumerEntry, ConsumerStatus> listed) {
+        Optional<ConsumerStatus> own = listed.state();
+        return new ConsumerStatus(
+                listed.host(),
+                listed.name(),
+                listed.entry().client(),
+                listed.entry().topics().patterns(),
+                own.map(ConsumerStatus::state).orElse(ConsumerStatus.State.UNKNOWN),
+                own.map(ConsumerStatus::description).orElse(listed.silence()),
+                own.map(ConsumerStatus::lag).orElse(OptionalLong.empty()),
+                own.flatMap(ConsumerStatus::lastFailure),
+                listed.entry().expiry());
     }
 
     private boolean maySee(ConsumerEntry entry) {
@@ -161,7 +309,28 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         if (name.startsWith(JobStatus.PREFIX)) {
             return new JobRequests(session).remove(name.substring(JobStatus.PREFIX.length()), host);
         }
-        return ask(answer ->
-                cluster().remove(Checks.parse(() -> ConsumerOptions.checkName(name)), host, this::mayRemove, answer));
+        return ask(answer -> {
+            Checks.parse(() -> ConsumerOptions.checkName(name));
+            requireRelease06(host);
+            cluster()
+                    .remove(
+                            name,
+                            host,
+                            "the consumer '" + name + "'",
+                            this::mayRemove,
+                            answer.then(removed -> answer.succeeded(removed.answered())));
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<String>> dismiss(String name, String host) {
+        return ask(answer -> session.parts
+                .consumers()
+                .findings()
+                .dismiss(
+                        Checks.parse(() -> ConsumerOptions.checkName(name)),
+                        cluster().selectHosts(host, cluster().members()),
+                        Optional.of(rights().name()).filter(_ -> !rights().isAdmin()),
+                        answer));
     }
 }

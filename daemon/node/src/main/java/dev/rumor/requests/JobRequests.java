@@ -3,17 +3,27 @@ package dev.rumor.requests;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.Jobs;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
+import dev.rumor.client.shared.ReaderText;
+import dev.rumor.consumers.ClusterConsumers;
+import dev.rumor.consumers.MemberList;
 import dev.rumor.history.RequestChanges;
 import dev.rumor.jobs.JobsFeature;
 import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.ConsumerCodec;
+import dev.rumor.wire.questions.JobCodec;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -27,6 +37,8 @@ import org.jspecify.annotations.NullMarked;
 /// The requests of one client about jobs.
 @NullMarked
 record JobRequests(ClientSession session) implements Jobs {
+
+    private static final String OLD_HOST = "unknown: the host runs a release before 0.6";
 
     private Rights rights() {
         return session.keys.client().rights();
@@ -47,14 +59,50 @@ record JobRequests(ClientSession session) implements Jobs {
 
     @Override
     public CompletableFuture<List<JobStatus>> list(String host) {
-        return ask(answer -> feature().cluster().list(host, this::maySee, this::maySeeDetails, answer::succeeded));
+        return ask(answer -> {
+            List<JobStatus> old = oldHosts(host)
+                    .map(each -> new JobStatus(each, "", "", ConsumerStatus.State.UNKNOWN, OLD_HOST, Optional.empty()))
+                    .toList();
+            feature()
+                    .cluster()
+                    .list(
+                            host,
+                            this::maySee,
+                            all -> answer.succeeded(Stream.concat(all.stream().map(this::status), old.stream())
+                                    .sorted(Comparator.comparing(JobStatus::host)
+                                            .thenComparing(JobStatus::name)
+                                            .thenComparing(JobStatus::directory))
+                                    .toList()));
+        });
+    }
+
+    /// The jobs of these members are unknown.
+    private Stream<String> oldHosts(String host) {
+        MemberList members = feature().cluster().members();
+        return members.byName().keySet().stream()
+                .filter(feature().cluster().selectHosts(host, members))
+                .filter(members::isBeforeRelease06);
+    }
+
+    private JobStatus status(ClusterConsumers.Listed<JobEntry, JobCodec.Answer> job) {
+        JobCodec.Answer state = job.state()
+                .orElseGet(() ->
+                        new JobCodec.Answer(ConsumerStatus.State.UNKNOWN.label(), job.silence(), Optional.empty()));
+        boolean hasDetails = maySeeDetails(job.entry());
+        return new JobStatus(
+                job.host(),
+                job.entry().name(),
+                hasDetails ? job.entry().directory() : "",
+                ConsumerMessages.state(state.state()),
+                hasDetails ? state.description() : state.state(),
+                state.installed().filter(_ -> hasDetails));
     }
 
     private boolean maySee(JobEntry job) {
         return mayRemove(job) || job.prefixes().stream().anyMatch(this::mayUseKeysIn);
     }
 
-    private boolean mayUseKeysIn(String prefix) {
+    boolean mayUseKeysIn(String prefix) {
         return rights().watchDenial(prefix).isEmpty() || rights().allows(Rights.Action.SET, prefix);
     }
 
@@ -76,12 +124,26 @@ record JobRequests(ClientSession session) implements Jobs {
             Stream.concat(keys.stream(), prefix.stream())
                     .filter(each -> !mayUseKeysIn(each))
                     .forEach(each -> Checks.allow(rights().denial(Rights.Action.GET, each)));
-            NavigableSet<String> sorted = new TreeSet<>(keys);
-            Predicate<JobEntry> isAffected =
-                    job -> prefix.filter(job::usesKeysIn).isPresent()
-                            || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
-            answer.onCancel(feature().cluster().await(isAffected, this::maySeeDetails, deadline, answer::succeeded));
+            answer.onCancel(await(keys, prefix, deadline, answer::succeeded));
         });
+    }
+
+    /// The caller has checked the rights. Returns a task that stops waiting.
+    Runnable await(List<String> keys, Optional<String> prefix, long deadline, Consumer<List<ConsumerResult>> done) {
+        NavigableSet<String> sorted = new TreeSet<>(keys);
+        Predicate<JobEntry> isAffected = job -> prefix.filter(job::usesKeysIn).isPresent()
+                || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
+        List<ConsumerResult> old = oldHosts(ConsumerCodec.Listing.ALL_HOSTS)
+                .map(each -> new ConsumerResult(each, "", ConsumerResult.State.UNKNOWN, OLD_HOST, Optional.empty()))
+                .toList();
+        return feature()
+                .cluster()
+                .await(
+                        feature().awaited(isAffected, this::maySeeDetails),
+                        deadline,
+                        results -> done.accept(Stream.concat(results.stream(), old.stream())
+                                .sorted(Comparator.comparing(ConsumerResult::host))
+                                .toList()));
     }
 
     private static boolean hasKeyIn(NavigableSet<String> keys, String prefix) {
@@ -90,7 +152,18 @@ record JobRequests(ClientSession session) implements Jobs {
     }
 
     CompletableFuture<List<String>> remove(String name, String host) {
-        return ask(answer -> feature().cluster().remove(name, host, this::mayRemove, answer));
+        String subject = "the job " + MalformedException.quote(name);
+        return ask(answer -> feature()
+                .cluster()
+                .remove(JobStatus.PREFIX + name, host, subject, this::mayRemove, answer.then(result -> {
+                    if (result.gone().isEmpty() && !result.answered().isEmpty()) {
+                        throw new NodeException(
+                                ErrorCode.INVALID,
+                                subject + " is running on " + ReaderText.abridge(result.answered())
+                                        + ": delete its file, and reload 'rumor apply'");
+                    }
+                    answer.succeeded(result.gone());
+                })));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consumers.ConsumerRegistry.Departure;
 import dev.rumor.history.RequestChanges;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
@@ -30,16 +31,32 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
 
     void leave(Duration within, Answer<String> answer) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
-        answer.runOnLoop(() -> {
+        checkPlace();
+        ProgramsAtStop programs = new ProgramsAtStop(parts);
+        Runnable leave = () -> {
             changes.add("leave", "member", parts.node().view().name());
-            change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
-                answer.succeeded(parts.node().view().name());
-                parts.consumers().local().memberLeft();
-                parts.jobs().memberLeft();
-                parts.restarts().memberLeft();
-                parts.node().close();
-            });
-        });
+            change(
+                    number -> new Event.LeaveRequested(number, within),
+                    "left the cluster",
+                    answer,
+                    () -> {
+                        answer.succeeded(parts.node().view().name());
+                        parts.consumers().local().memberLeft();
+                        parts.jobs().memberLeft();
+                        parts.restarts().memberLeft();
+                        parts.node().close();
+                    },
+                    () -> programs.announce(Departure.NONE));
+        };
+        // The request continues if the client goes away, so that the announcement does not outlast a failure.
+        answer.runOnLoop(() ->
+                programs.announce(Departure.FINAL).thenRun(() -> parts.node().tryPost(leave)));
+    }
+
+    private void checkPlace() {
+        if (parts.security() == null && !client.isOnThisHost()) {
+            throw new NodeException(ErrorCode.DENIED, REMOTE_CHANGE);
+        }
     }
 
     void evict(String name, boolean isForced, String approval, boolean isPreview, Answer<Evicted> answer) {
@@ -63,17 +80,16 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                 LongFunction<Event> event =
                         number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
                 changes.add("evict", "member", name);
-                change(event, "evicted '" + name + "'", answer, succeed);
+                checkPlace();
+                change(event, "evicted '" + name + "'", answer, succeed, () -> {});
             }
         });
     }
 
     /// @param description the text for the log
     /// @param done runs after the change, even if the client has gone away
-    private void change(LongFunction<Event> event, String description, Answer<?> answer, Runnable done) {
-        if (parts.security() == null && !client.isOnThisHost()) {
-            throw new NodeException(ErrorCode.DENIED, REMOTE_CHANGE);
-        }
+    private void change(
+            LongFunction<Event> event, String description, Answer<?> answer, Runnable done, Runnable refused) {
         parts.handler().changeMembership(event, new Callback<>() {
             @Override
             public void succeeded(Void none) {
@@ -87,6 +103,7 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
             @Override
             public void failed(NodeException failure) {
                 changes.finish(failure);
+                refused.run();
                 answer.failed(failure);
             }
         });

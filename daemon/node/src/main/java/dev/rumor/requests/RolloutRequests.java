@@ -15,7 +15,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.history.Authorship;
 import dev.rumor.host.Callback;
-import dev.rumor.jobs.KnownJob;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.RolloutMonitor;
 import dev.rumor.state.entry.Attributes;
@@ -24,6 +24,7 @@ import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.rollout.ClientAction;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutProgress;
+import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.frame.MalformedException;
 import java.util.List;
 import java.util.Locale;
@@ -148,16 +149,14 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     private CompletableFuture<UndoCheck> checkUndo(String id) {
         List<Draft> values = parts.keys().rollouts().earlierValues(id);
-        Set<String> members = parts.node().view().status().members().stream()
-                .map(each -> each.member().name())
-                .collect(Collectors.toSet());
-        List<KnownJob> jobs = parts.jobs().cluster().all();
+        List<Known<JobEntry>> jobs = parts.jobs()
+                .registry()
+                .counting(parts.jobs().cluster().members())
+                .toList();
         Supplier<UndoCheck> check = () -> new UndoCheck(
                 parts.keys().map(),
                 values,
-                jobs.stream()
-                        .filter(each -> members.contains(each.host()) && UndoCheck.concerns(each, values))
-                        .toList(),
+                jobs.stream().filter(each -> UndoCheck.concerns(each, values)).toList(),
                 client.rights());
         return CompletableFuture.supplyAsync(check, Thread::startVirtualThread);
     }

@@ -8,10 +8,11 @@ import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
-import dev.rumor.jobs.KnownJob;
+import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.wire.entries.JobEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class UndoCheck {
     /// @param isNew whether the job accepts this source now
     private record Refusal(String prefix, String reason, boolean isNew) {}
 
-    private record RefusingJob(KnownJob job, Refusal refusal) {}
+    private record RefusingJob(Known<JobEntry> job, Refusal refusal) {}
 
     private final StateMap map;
     private final List<Draft> undo;
@@ -45,7 +46,7 @@ final class UndoCheck {
     private final Map<Source, Optional<Refusal>> results = new HashMap<>();
 
     /// @param rights of the client that gets the errors
-    UndoCheck(StateMap map, List<Draft> undo, List<KnownJob> jobs, Rights rights) {
+    UndoCheck(StateMap map, List<Draft> undo, List<Known<JobEntry>> jobs, Rights rights) {
         this.map = map;
         this.undo = undo;
         this.rights = rights;
@@ -53,12 +54,12 @@ final class UndoCheck {
     }
 
     /// Whether the job has signers, and the undo changes one of its keys.
-    static boolean concerns(KnownJob job, List<Draft> undo) {
+    static boolean concerns(Known<JobEntry> job, List<Draft> undo) {
         return !job.entry().signers().orElse(List.of()).isEmpty()
                 && undo.stream().map(Draft::key).anyMatch(job.entry()::uses);
     }
 
-    private void check(KnownJob job) {
+    private void check(Known<JobEntry> job) {
         List<String> signers = job.entry().signers().orElseThrow();
         job.entry().prefixes().stream()
                 .filter(prefix -> !ManifestKey.matches(prefix))

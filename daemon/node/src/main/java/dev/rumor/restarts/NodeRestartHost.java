@@ -6,8 +6,11 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.MemberList;
+import dev.rumor.host.TypedQuestion;
+import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.Question;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.wire.questions.RestartCodec;
@@ -31,11 +34,16 @@ import java.util.stream.Stream;
 final class NodeRestartHost implements RestartHost {
     private final String name;
     private final ServiceEngine services;
-    private final TurnEntries entries;
+    private final MemberEntries<List<Turn>> entries;
     private final MemberQueries queries;
     private final Executor loop;
 
-    NodeRestartHost(String name, ServiceEngine services, TurnEntries entries, MemberQueries queries, Executor loop) {
+    NodeRestartHost(
+            String name,
+            ServiceEngine services,
+            MemberEntries<List<Turn>> entries,
+            MemberQueries queries,
+            Executor loop) {
         this.name = name;
         this.services = services;
         this.entries = entries;
@@ -146,7 +154,8 @@ final class NodeRestartHost implements RestartHost {
                 ids.add(each.id());
             }
         }
-        entries.byHost().keySet().stream()
+        entries.all()
+                .map(MemberEntries.Known::host)
                 .filter(host -> !turns(host, service).isEmpty())
                 .forEach(host -> healthy.putIfAbsent(host, Set.of()));
         List<TurnRule.Host> hosts = new ArrayList<>();
@@ -156,8 +165,14 @@ final class NodeRestartHost implements RestartHost {
         return hosts;
     }
 
+    List<Turn> turns(String host) {
+        return Optional.ofNullable(entries.of(host).get(""))
+                .map(MemberEntries.Known::entry)
+                .orElse(List.of());
+    }
+
     private List<Turn> turns(String host, String service) {
-        return entries.byHost().getOrDefault(host, List.of()).stream()
+        return turns(host).stream()
                 .filter(each -> each.service().equals(service))
                 .toList();
     }
@@ -181,12 +196,23 @@ final class NodeRestartHost implements RestartHost {
 
     /// The callback does not run while the node handles an answer.
     void ask(RestartCodec.Inquiry inquiry, Consumer<Map<String, Optional<TurnRule.Host>>> done) {
-        TurnQuestion question = new TurnQuestion(inquiry, answers -> loop.execute(() -> done.accept(answers)));
-        if (inquiry.hosts().isEmpty()) {
-            question.ended();
-        } else {
-            queries.ask(question);
-        }
+        TypedQuestion.ask(
+                queries,
+                Question.Topic.RESTARTS,
+                inquiry.hosts(),
+                RestartCodec.encode(inquiry),
+                RestartCodec::decodeValue,
+                answers -> {
+                    Map<String, Optional<TurnRule.Host>> all = new TreeMap<>();
+                    for (String each : inquiry.hosts()) {
+                        all.put(
+                                each,
+                                Optional.ofNullable(answers.get(each))
+                                        .map(value -> new TurnRule.Host(
+                                                each, false, Set.copyOf(value.healthy()), value.turns())));
+                    }
+                    loop.execute(() -> done.accept(all));
+                });
     }
 
     @Override

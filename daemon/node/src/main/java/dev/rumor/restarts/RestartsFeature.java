@@ -13,6 +13,7 @@ import dev.rumor.doctor.WatcherStates;
 import dev.rumor.host.Callback;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;
+import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.jobs.JobDescriptions;
 import dev.rumor.protocol.query.MemberQueries;
@@ -27,8 +28,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -36,18 +39,25 @@ import org.slf4j.Logger;
 public final class RestartsFeature implements NodeFeature {
     private static final long TICK_MILLIS = 250;
 
+    /// Each member has at most one entry, so its name is empty.
+    private static final MemberEntries.Kind<List<Turn>> TURNS = new MemberEntries.Kind<>(
+            "restarts",
+            bytes -> RestartCodec.decodeValue(bytes).map(RestartCodec.Value::turns),
+            turns -> RestartCodec.encode(new RestartCodec.Value(turns, List.of())));
+
     private final FeatureHost node;
     private final String name;
     private final ServiceEngine services;
     private final MemberQueries queries;
     private final Logger log;
-    private final TurnEntries entries;
+    private final MemberEntries<List<Turn>> entries;
     private final NodeRestartHost host;
     private final LocalRestarts local;
 
     private Map<String, String> drained = Map.of();
     private volatile List<Finding> findings = List.of();
     private boolean isScheduled;
+    private boolean isRestored;
     private volatile boolean isClosed;
 
     public RestartsFeature(
@@ -62,17 +72,44 @@ public final class RestartsFeature implements NodeFeature {
         this.services = services;
         this.queries = queries;
         this.log = log;
-        entries = new TurnEntries(name, owned, node::tryPost, this::loaded);
+        entries = new MemberEntries<>(node, name, TURNS, new OwnTurns(owned));
         host = new NodeRestartHost(name, services, entries, queries, node::tryPost);
         local = new LocalRestarts(host);
-        owned.observe(TurnEntries.PATH, entries);
+        owned.observe(TURNS.prefix(), entries);
         queries.serve(Question.Topic.RESTARTS, this::answer);
     }
 
-    private void loaded(List<Turn> stored) {
-        local.restore(stored);
-        if (!stored.isEmpty()) {
-            schedule();
+    /// No restart waits for a write.
+    private final class OwnTurns implements MemberEntries.Owner<List<Turn>> {
+
+        private final OwnedEntries owned;
+
+        OwnTurns(OwnedEntries owned) {
+            this.owned = owned;
+        }
+
+        @Override
+        public Map<String, List<Turn>> wanted() {
+            List<Turn> turns = local.turns();
+            return turns.isEmpty() ? Map.of() : Map.of("", turns);
+        }
+
+        @Override
+        public CompletableFuture<Void> write(Map<String, Optional<byte[]>> changes, boolean isLimited) {
+            return owned.write(name, changes, false);
+        }
+
+        @Override
+        public void changed(Predicate<String> hosts) {
+            if (!isRestored) {
+                isRestored = true;
+                List<Turn> stored = host.turns(name);
+                local.restore(stored);
+                if (!stored.isEmpty()) {
+                    schedule();
+                }
+            }
+            entries.claim("");
         }
     }
 
@@ -157,7 +194,8 @@ public final class RestartsFeature implements NodeFeature {
                                     each -> "the job " + MalformedException.quote(each.getValue()) + " restarts it")));
         }
         findings = local.all().flatMap(each -> findStandstill(each).stream()).toList();
-        if (!entries.store(local.turns()) || !local.isEmpty()) {
+        entries.publish();
+        if (!local.isEmpty()) {
             schedule();
         }
     }
@@ -239,11 +277,12 @@ public final class RestartsFeature implements NodeFeature {
 
     /// Call this when the node has left the cluster, which deletes its entry. Any thread can call this method.
     public void memberLeft() {
-        isClosed = true;
+        close("");
     }
 
     @Override
     public void close(String reason) {
         isClosed = true;
+        entries.close();
     }
 }

@@ -11,7 +11,7 @@
 /// | `LocalRestarts`, `Restart` | the restarts of this node, and the steps of one |
 /// | `RestartHost` | all that these need from a node; they have no clock, thread or I/O |
 /// | `RestartsFeature` | connects them to the node, and runs their timer |
-/// | `NodeRestartHost`, `TurnEntries`, `TurnQuestion` | read the catalogue, keep the entries, and ask the members |
+/// | `NodeRestartHost` | reads the catalogue and the entries, and asks the members |
 ///
 /// All methods run on the event loop, unless they say otherwise.
 ///

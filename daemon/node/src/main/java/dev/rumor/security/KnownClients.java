@@ -123,6 +123,13 @@ public final class KnownClients {
         return isReturning || awaitsGrants();
     }
 
+    boolean mayConnect(String name) {
+        return mayLackGrants()
+                || rows(name, List.of()).stream()
+                        .anyMatch(
+                                each -> each.name().equals(name) && each.state().equals(AccessEntry.ACTIVE));
+    }
+
     boolean isGranted(Rights client) {
         return statements().stream()
                 .anyMatch(each -> !each.isRevocation() && each.rights().equals(client));

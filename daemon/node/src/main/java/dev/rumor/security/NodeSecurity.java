@@ -261,6 +261,13 @@ public final class NodeSecurity implements Authenticator {
         return new KnownClients(access.get(), statements, hasAuthority(), isReturning);
     }
 
+    /// Whether a client with this name may still be able to connect.
+    public boolean mayConnect(String name) {
+        return name.equals(LOCAL.name())
+                || name.equals(Rights.ALL.name())
+                || clients().mayConnect(name);
+    }
+
     /// The ids that the current secrets or authorities give this cluster.
     public List<String> clusterIds() {
         TlsMaterial current = tls.get();

@@ -239,6 +239,7 @@ public final class TcpHost implements FeatureHost {
         admitLocalCommands();
         identity = new SavedIdentity(options.dataDir(), log);
         node = options.node().apply(address);
+        subscriptions.setMissingRecords(node::fetchTargets);
         return store.open(System.currentTimeMillis());
     }
 
@@ -578,7 +579,7 @@ public final class TcpHost implements FeatureHost {
             }
             case Effect.SaveEntry save -> {
                 store.saveEntry(save.entry());
-                subscriptions.logs().entrySaved(save.entry());
+                subscriptions.entrySaved(save.entry());
             }
             case Effect.DeleteEntry delete -> {
                 store.deleteEntry(delete.entry());
@@ -630,7 +631,7 @@ public final class TcpHost implements FeatureHost {
         } else {
             store.appendDeferred(run);
         }
-        subscriptions.logs().setAppended(run);
+        subscriptions.runAppended(run);
     }
 
     /// Reports the runs as sent when they are in the send buffers. If a buffer is full, the node gets

@@ -2,18 +2,16 @@ package dev.rumor.usage;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.host.TypedQuestion;
 import dev.rumor.host.watch.SerialExecutor;
 import dev.rumor.net.Loops;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
-import dev.rumor.protocol.query.Question;
 import dev.rumor.protocol.query.Question.Topic;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -30,7 +28,9 @@ public final class OpenQuestions {
     private final MemberQueries queries;
     private final Executor loop;
     private final Executor worker = new SerialExecutor("rumor-usage-answers");
-    private final Set<Answers> open = new HashSet<>();
+
+    /// The task that ends each open question.
+    private final Map<Runnable, Topic> open = new HashMap<>();
 
     public OpenQuestions(MemberQueries queries, Executor loop) {
         this.queries = queries;
@@ -54,59 +54,34 @@ public final class OpenQuestions {
     /// @param done gets the answers by the name of the member, also when the node stops
     /// @throws NodeException if too many questions are open
     public void ask(Topic topic, byte[] content, int maxBytes, Consumer<Map<String, byte[]>> done) {
-        Answers question = new Answers(topic, content, maxBytes, done);
-        if (open.stream().filter(each -> each.topic == question.topic).count() >= MAX_OPEN) {
+
+        if (Collections.frequency(open.values(), topic) >= MAX_OPEN) {
             throw new NodeException(
                     ErrorCode.OVERLOADED, "the limit is " + MAX_OPEN + " open questions to the members; try again");
         }
-        open.add(question);
-        queries.ask(question);
+        Map<String, byte[]> answers = new HashMap<>();
+        Runnable end = new Runnable() {
+            /// The last answer arrives while the node handles an event, and the receiver may want to write.
+            @Override
+            public void run() {
+                if (open.remove(this) != null) {
+                    Loops.post(loop, () -> done.accept(answers));
+                }
+            }
+        };
+        open.put(end, topic);
+        queries.ask(new TypedQuestion<>(
+                topic,
+                _ -> true,
+                () -> content,
+                answer -> Optional.of(answer).filter(_ -> answer.length <= maxBytes),
+                // A silent member causes a second round, in which the others have nothing left to forget.
+                topic == Topic.FORGET ? answers::putIfAbsent : answers::put,
+                end));
     }
 
     /// The timers of the open questions can end with the event loop.
     public void close() {
-        List.copyOf(open).forEach(Answers::ended);
-    }
-
-    private final class Answers implements Question {
-        private final Topic topic;
-        private final byte[] content;
-        private final int maxBytes;
-        private final Consumer<Map<String, byte[]>> done;
-        private final Map<String, byte[]> byMember = new HashMap<>();
-
-        Answers(Topic topic, byte[] content, int maxBytes, Consumer<Map<String, byte[]>> done) {
-            this.topic = topic;
-            this.content = content;
-            this.maxBytes = maxBytes;
-            this.done = done;
-        }
-
-        @Override
-        public Topic topic() {
-            return topic;
-        }
-
-        @Override
-        public byte[] content() {
-            return content;
-        }
-
-        @Override
-        public void answered(Origin member, byte[] answer, long roundTripNanos) {
-            // A silent member causes a second round, in which the others have nothing left to forget.
-            boolean isSettled = topic == Topic.FORGET && byMember.containsKey(member.name());
-            if (answer.length <= maxBytes && !isSettled) {
-                byMember.put(member.name(), answer);
-            }
-        }
-
-        /// The last answer arrives while the node handles an event, and the receiver may want to write.
-        @Override
-        public void ended() {
-            if (open.remove(this)) {
-                Loops.post(loop, () -> done.accept(byMember));
-            }
-        }
+        List.copyOf(open.keySet()).forEach(Runnable::run);
     }
 }

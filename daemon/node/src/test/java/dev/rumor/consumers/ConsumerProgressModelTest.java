@@ -8,7 +8,9 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedConsumer;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.entries.SavedProgress;
 import dev.rumor.wire.entries.SavedProgress.Unhandled;
 import java.io.IOException;
@@ -30,7 +32,7 @@ class ConsumerProgressModelTest {
     private static final int TOPICS = 3;
     private static final int KEPT_RESULTS = 256;
     private static final ConsumerEntry ENTRY =
-            new ConsumerEntry(1, "", TopicPatterns.ALL, Optional.empty(), 0, false, "");
+            new ConsumerEntry(1, "", TopicPatterns.ALL, Optional.empty(), 0, false, "", Lifespan.DURABLE);
 
     @Test
     void thePositionAndTheResultsAreThoseOfTheModel() {
@@ -276,7 +278,8 @@ class ConsumerProgressModelTest {
         private void save() {
             note("save");
             savedUnhandled = unhandled;
-            file = new SavedConsumer("purge", ENTRY, progress.save(), Optional.empty(), 0, 0).encode();
+            file = new SavedConsumer("purge", ENTRY, progress.save(), Optional.empty(), 0, 0, SavedProcess.UNKNOWN)
+                    .encode();
             logs.forEach(log -> savedLogs.put(log, new SavedLog(List.copyOf(log.results), log.position())));
         }
 

@@ -2,10 +2,11 @@ package dev.rumor.consumers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult.State;
@@ -14,13 +15,18 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.SentRecord;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.host.LoopQueryHost;
+import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.tcp.TcpHost;
+import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
@@ -30,9 +36,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,27 +50,40 @@ import org.slf4j.helpers.NOPLogger;
 class LocalConsumerTest {
 
     private static final byte[] PAYLOAD = "/prices".getBytes(UTF_8);
-    private static final ConsumerClient CLIENT = new ConsumerClient("web", 0, Optional::empty);
+    private static final ConsumerClient CLIENT = client("web", ClientProcess.UNKNOWN);
 
     private final TestNodes nodes = new TestNodes();
     private final AtomicLong clock = new AtomicLong(System.currentTimeMillis());
+    private final Set<String> revoked = ConcurrentHashMap.newKeySet();
     private Rumor node;
     private LocalConsumers local;
     private ConsumerAnswers answers;
+    private ConsumerFindings findings;
     private ConsumerStream stream;
+
+    private static ConsumerClient client(String name, ClientProcess process) {
+        return new ConsumerClient(name, new ConsumerConnection(process, 0, false), false, Optional::empty);
+    }
 
     @BeforeEach
     void start() throws IOException {
         node = nodes.start("n1").ready().join();
         TcpHost host = node.host().tcp();
+        ConsumerFiles files = new ConsumerFiles(Optional.empty(), NOPLogger.NOP_LOGGER);
         var context = new LocalConsumer.Context(
-                host, host.subscriptions(), new ConsumerFiles(Optional.empty(), NOPLogger.NOP_LOGGER), clock::get);
-        local = new LocalConsumers(
-                context,
-                new ConsumerRegistry("n1"),
-                (_, _) -> CompletableFuture.completedFuture(null),
-                NOPLogger.NOP_LOGGER);
-        answers = new ConsumerAnswers("n1", local, context);
+                "n1", host, host.subscriptions(), files, new ConsumerNotes(host, files, clock::get), clock::get);
+        MemberQueries queries = new MemberQueries(new LoopQueryHost(host.node(), host::send, host.loop(), null));
+        var parts = new ConsumerRegistry.Parts(host, "n1", node.host().api().keys(), queries, true);
+        local = onLoop(() -> {
+            var registry = new ConsumerRegistry<>(
+                    parts, new MemberEntries.Kind<>("test/", ConsumerEntry::decode, ConsumerEntry::encode));
+            var consumers =
+                    new LocalConsumers(context, registry, name -> !revoked.contains(name), NOPLogger.NOP_LOGGER);
+            registry.entries().entriesChanged(List.of(), true);
+            return consumers;
+        });
+        answers = new ConsumerAnswers(local, context, () -> 0);
+        findings = new ConsumerFindings(context, local, queries);
         stream = onLoop(() -> local.open(ConsumerOptions.of("purge"), CLIENT)).join();
     }
 
@@ -75,7 +95,7 @@ class LocalConsumerTest {
     @Test
     void onlyTheStoppedConsumerOfTheSameJobFileContinuesWithANewToken() {
         var options = new ConsumerOptions("job", TopicPatterns.of("a"), "now", Optional.empty(), "/jobs/job.toml");
-        ConsumerClient renewed = new ConsumerClient("web-2", 0, Optional::empty);
+        ConsumerClient renewed = client("web-2", ClientProcess.UNKNOWN);
         ConsumerStream first = onLoop(() -> local.open(options, CLIENT)).join();
         assertThat(onLoop(() -> local.open(options, renewed))).isCompletedExceptionally();
 
@@ -110,38 +130,43 @@ class LocalConsumerTest {
     private ConsumerStatus after(Duration time) {
         clock.addAndGet(time.toMillis());
         return onLoop(() -> {
-            local.tick("n1");
+            local.tick(true);
             return answers.statuses().getFirst();
         });
     }
 
     private Result result(RecordId id, byte[] payload) {
-        Subject subject = new Subject(ApiMapper.origin(id), id.number(), "cache", Subject.checksum(payload), true);
+        Subject subject = new Subject(ApiMapper.origin(id), id.number(), "cache", SentRecord.checksum(payload), true);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         node.host()
                 .loop()
                 .execute(() -> answers.answerInquiry(
                         ConsumerCodec.encode(new Inquiry(subject, List.of(), 0)), answer::complete));
-        return ConsumerCodec.decodeResults(answer.join()).orElseThrow().getFirst();
+        return ConsumerCodec.decodeResults(answer.join()).orElseThrow().all().getFirst();
     }
 
     @Test
-    void itIsStuckOnlyAfterAMinuteWithWaitingRecordsAndNoProgress() {
+    void itIsStuckOrBehindWhileARecordHasWaitedForAMinute() {
         assertThat(after(Duration.ofHours(1)).needsAttention()).isFalse();
         RecordId first = deliver();
-        deliver();
+        RecordId second = deliver();
+        after(Duration.ZERO);
         assertThat(after(Duration.ofSeconds(59)).needsAttention()).isFalse();
         assertThat(after(Duration.ofSeconds(1)).description()).isEqualTo("stuck for 1 min");
 
         acknowledge(first, Outcome.HANDLED);
-
-        assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.RUNNING);
+        assertThat(after(Duration.ZERO).description()).isEqualTo("behind by 1 min");
         assertThat(after(Duration.ZERO).lag()).hasValue(1);
+
+        deliver();
+        acknowledge(second, Outcome.HANDLED);
+        assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.RUNNING);
     }
 
     @Test
     void aNewConnectionIsNoProgress() {
         deliver();
+        after(Duration.ZERO);
         after(Duration.ofMinutes(1));
         stream = onLoop(() -> local.open(ConsumerOptions.of("purge"), CLIENT)).join();
         deliver();
@@ -190,17 +215,5 @@ class LocalConsumerTest {
 
         assertThat(nextBatch().isEmpty()).isTrue();
         assertThat(nextBatch().gap()).hasValue(new RecordRange(ApiMapper.id(gone, 1), 7));
-    }
-
-    @Test
-    void aClientCannotFloodTheClusterWithChangesOfConsumers() {
-        IntFunction<CompletableFuture<ConsumerStream>> change =
-                k -> onLoop(() -> local.open(ConsumerOptions.of("purge", "t" + k), CLIENT));
-        for (int k = 1; k < ChangeRate.MAX_PER_MINUTE; k++) {
-            change.apply(k).join();
-        }
-        assertThatThrownBy(change.apply(0)::join).hasMessageContaining("200 times within a minute, which is the limit");
-        clock.addAndGet(60_000);
-        assertThat(change.apply(0).join()).isNotNull();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
@@ -11,6 +12,7 @@ import dev.rumor.client.JobReport.Result;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.security.Rights;
+import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.questions.JobCodec;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,11 +35,30 @@ class LocalJobsTest {
     private static final Rights PROXY = rights("proxy", "get web/");
 
     private final AtomicLong clock = new AtomicLong();
-    private final LocalJobs jobs = new LocalJobs("n1", clock::get, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
+    private final LocalJobs jobs =
+            new LocalJobs("n1", new Node(), clock::get, () -> null, _ -> {}, NOPLogger.NOP_LOGGER);
 
     @BeforeEach
     void load() {
-        jobs.load(List.of(), () -> null);
+        jobs.adopt(List.of());
+    }
+
+    private static final class Node implements LocalJobs.Host {
+
+        @Override
+        public CompletableFuture<Void> changed() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletableFuture<Void> allowTemporary() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public boolean isCurrent(MemberEntries.Known<JobEntry> own) {
+            return true;
+        }
     }
 
     private static Rights rights(String name, String rules) {
@@ -61,6 +83,9 @@ class LocalJobsTest {
 
     private void pass(int seconds) {
         clock.addAndGet(Duration.ofSeconds(seconds).toNanos());
+        for (int k = 0; k < seconds; k++) {
+            jobs.tick();
+        }
     }
 
     private List<String> states() {
@@ -75,7 +100,7 @@ class LocalJobsTest {
 
     @Test
     void aStoppedJobHasAFindingThatNamesItsRemoval() {
-        run("ada's web", PROXY).close("");
+        run("ada's web", PROXY).close("", true);
         assertThat(jobs.stopped()).containsExactly(new JobWatch("ada's web", List.of("web/"), true));
         assertThat(jobs.findings()).isEmpty();
 
@@ -88,10 +113,10 @@ class LocalJobsTest {
 
     @Test
     void aJobThatCrashesAtEachStartRemainsStopped() {
-        run("web", PROXY).close("");
+        run("web", PROXY).close("", true);
         for (int k = 0; k < 4; k++) {
             pass(3);
-            connect("web", PROXY, report("web", Result.NONE)).close("");
+            connect("web", PROXY, report("web", Result.NONE)).close("", true);
         }
         assertThat(jobs.findings()).extracting(Finding::message).containsExactly("the job web: stopped for 12 s");
     }
@@ -107,8 +132,8 @@ class LocalJobsTest {
         if (gotKeys) {
             connection.keysSent();
         }
-        connection.close("its credentials have changed");
-        connect("web", PROXY, report("web", Result.of("", "cannot run"))).close("");
+        connection.close("its credentials have changed", true);
+        connect("web", PROXY, report("web", Result.of("", "cannot run"))).close("", true);
         assertThat(job.status().installed().isPresent()).isEqualTo(isKnown);
 
         run("web", PROXY);
@@ -117,7 +142,7 @@ class LocalJobsTest {
 
     @Test
     void aRefusedJobHasAFindingAtOnce() {
-        run("web", PROXY).close("its credentials have changed");
+        run("web", PROXY).close("its credentials have changed", true);
 
         assertThat(jobs.findings())
                 .extracting(Finding::message)
@@ -131,7 +156,7 @@ class LocalJobsTest {
         JobConnection silent = run("web", PROXY);
         pass(61);
         assertThat(states()).containsExactly("stuck: silent for more than a minute");
-        silent.close("");
+        silent.close("", true);
 
         Result cannotRun = Result.of("", "no tag");
         connect("web", PROXY, new JobReport("/jobs/web.toml", "/etc/web", List.of(), List.of(), cannotRun));
@@ -151,8 +176,8 @@ class LocalJobsTest {
 
     @Test
     void aNewTokenContinuesTheJobOnlyIfItMayGetTheKeys() {
-        run("web", PROXY).close("");
-        run("web", rights("renewed", "get web/")).close("");
+        run("web", PROXY).close("", true);
+        run("web", rights("renewed", "get web/")).close("", true);
         assertThat(states()).containsExactly("stopped for 1 s");
 
         run("web", rights("stranger", "get other/"));
@@ -161,7 +186,7 @@ class LocalJobsTest {
 
     @Test
     void aJobCountsOnlyForKeysThatItsClientMayGetOrHasGot() {
-        run("web", PROXY).close("");
+        run("web", PROXY).close("", true);
         run("web", rights("proxy", "get other/"));
         run("part", rights("part", "get web/a/"));
 
@@ -173,21 +198,22 @@ class LocalJobsTest {
     @Test
     void aStartRemovesOnlyTheStoppedJobsOfItsClientAndItsPath() {
         List.of("kept", "invalid", "moved", "gone")
-                .forEach(name -> run(name, PROXY).close(""));
-        run("foreign", rights("other", "get web/")).close("");
+                .forEach(name -> run(name, PROXY).close("", true));
+        run("foreign", rights("other", "get web/")).close("", true);
         connect("elsewhere", PROXY, new JobReport("/jobs/sub/a.toml", "/a", List.of(), List.of(), APPLIED))
-                .close("");
+                .close("", true);
         JobConnection running = run("running", PROXY);
         JobFiles files = new JobFiles(
                 "/jobs",
                 List.of(
                         new JobFiles.Definition("/jobs/kept.toml", Optional.of("/etc/kept"), false),
                         new JobFiles.Definition("/jobs/invalid.toml", Optional.empty(), false),
-                        new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)));
+                        new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)),
+                ClientProcess.UNKNOWN);
 
         assertThat(jobs.retain("proxy", files).join()).isFalse();
         assertThat(names()).containsExactly("elsewhere", "foreign", "invalid", "kept", "running");
-        running.close("");
+        running.close("", true);
         assertThat(jobs.retain("proxy", files).join()).isTrue();
         assertThat(names()).doesNotContain("running");
     }
@@ -197,7 +223,7 @@ class LocalJobsTest {
         JobConnection old = connect("web", PROXY, new JobReport("", "", List.of("web/"), List.of(), Result.NONE));
         assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("unknown");
 
-        old.close("");
+        old.close("", true);
         pass(10);
         assertThat(jobs.findings()).isEmpty();
         assertThat(names()).isEmpty();
@@ -211,10 +237,12 @@ class LocalJobsTest {
         }
         var change = new JobStatus.Change(
                 new RecordId("n".repeat(64) + "~k3f9x2", 1), Instant.now(), "😀".repeat(300), false);
-        byte[] answer = JobCodec.encodeAnswers(jobs.map(job -> {
-            job.setInstalled(Optional.of(change));
-            return job.status();
-        }));
+        byte[] answer = JobCodec.encodeAnswers(
+                jobs.map(job -> {
+                    job.setInstalled(Optional.of(change));
+                    return job.status();
+                }),
+                0);
 
         assertThat(jobs.findings())
                 .extracting(Finding::message)

@@ -9,6 +9,7 @@ import dev.rumor.api.Principal;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.Pacing;
@@ -187,7 +188,8 @@ class RestartRequestsTest {
                 List.of(),
                 JobReport.Result.NONE,
                 Optional.of(pacing()),
-                JobReport.Activity.IDLE);
+                JobReport.Activity.IDLE,
+                ClientProcess.UNKNOWN);
         jobsWith(n1, "admin").connect("job").orElseThrow().report(report, "");
         try (RumorClient client = TestJob.connect(n1)) {
             return client.doctor().findings().stream().map(Finding::message).toList();

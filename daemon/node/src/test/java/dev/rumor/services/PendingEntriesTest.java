@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.host.keys.OwnedEntries.Value;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Lifetime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ class PendingEntriesTest {
     private final PendingEntries pending = new PendingEntries(tasks::add, applied::add);
 
     private Value add(String member) {
-        Value value = new Value(new Origin(member, 1), "path", new byte[0], Instant.EPOCH, false);
+        Value value = new Value(new Origin(member, 1), "path", new byte[0], Instant.EPOCH, false, Lifetime.WHILE_UP);
         pending.add(List.of(value));
         return value;
     }

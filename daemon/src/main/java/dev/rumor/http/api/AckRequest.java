@@ -27,7 +27,9 @@ final class AckRequest {
         Outcome outcome = outcome(request);
         String body = new String(request.body(), UTF_8).strip();
         String[] ids = body.split("\\s+");
-        if (body.isEmpty()) {
+        if (body.isEmpty() && request.parameter("process").isPresent()) {
+            return List.of(); // a sign of life
+        } else if (body.isEmpty()) {
             throw HttpError.invalid(
                     "the body must contain the field 'ack' of one or more lines, separated by white space");
         } else if (ids.length > MAX_IDS) {

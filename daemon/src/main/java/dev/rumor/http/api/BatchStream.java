@@ -1,6 +1,7 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.ConsumerStream;
 import dev.rumor.http.StreamedBody;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +26,13 @@ record BatchStream<T>(Batches<T> batches, Sessions sessions, Runnable onClose, F
     @Override
     public boolean isAlive() {
         return sessions.isNodeAlive();
+    }
+
+    @Override
+    public void closedByClient() {
+        if (batches instanceof ConsumerStream consumer) {
+            consumer.closedByProgram();
+        }
     }
 
     @Override

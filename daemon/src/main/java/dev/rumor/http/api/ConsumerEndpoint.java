@@ -1,11 +1,14 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.Consumers;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
@@ -15,7 +18,10 @@ import dev.rumor.http.HttpError;
 import dev.rumor.http.Route;
 import dev.rumor.http.Worker;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -32,7 +38,17 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         return List.of(
                 Route.get("/v1/consumers", this::list, "host"),
                 Route.write("DELETE", "/v1/consumers/*", 0, this::remove, "host"),
-                Route.write("POST", "/v1/consumers/*/records", 0, this::consume, Route.TOPICS, "from", "expire"),
+                Route.write(
+                        "POST",
+                        "/v1/consumers/*/records",
+                        0,
+                        this::consume,
+                        Route.TOPICS,
+                        "from",
+                        "expire",
+                        "temporary",
+                        "process"),
+                Route.write("DELETE", "/v1/consumers/*/failures", 0, this::dismiss, "host"),
                 Route.write(
                         "POST",
                         "/v1/consumers/*/ack",
@@ -40,9 +56,10 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                         this::acknowledge,
                         "outcome",
                         "reason",
-                        "reply"),
+                        "reply",
+                        "process"),
                 Route.get("/v1/jobs", this::listJobs, "host"),
-                Route.get("/v1/handling/*/*", this::handling));
+                Route.get("/v1/handling/*/*", this::handling, "within"));
     }
 
     private Consumers consumers(ApiRequest request) {
@@ -64,12 +81,36 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
 
     private ApiResponse consume(ApiRequest request) {
         String name = nameToChange(request);
-        ConsumerOptions options = HttpError.parse(() -> new ConsumerOptions(
-                name,
-                RecordEndpoint.topics(request),
-                request.parameter("from").orElse(ReadOptions.now().from()),
-                request.parameter("expire").map(ConsumerEndpoint::expiry)));
-        return new ApiResponse.WithStreamPlace(() -> open(request, options));
+        boolean isTemporary = KeyEndpoint.flag(request, "temporary");
+        if (isTemporary && request.parameter("expire").isPresent()) {
+            throw HttpError.invalid("a temporary consumer ends with its process, so it has no 'expire'");
+        }
+        ConsumerOptions options = HttpError.parse(() -> {
+            ConsumerOptions plain = new ConsumerOptions(
+                    name,
+                    RecordEndpoint.topics(request),
+                    request.parameter("from").orElse(ReadOptions.now().from()),
+                    Optional.empty());
+            return isTemporary
+                    ? plain.temporary()
+                    : request.parameter("expire")
+                            .map(text -> plain.expiry(expiry(text)))
+                            .orElse(plain);
+        });
+        Optional<ClientProcess> earlier = process(request).map(id -> new ClientProcess(id, "", isTemporary));
+        var connection = new ConsumerConnection(
+                earlier.orElseGet(() -> ClientProcess.create("", isTemporary)), ANY_CONNECTION, earlier.isPresent());
+        return new ApiResponse.WithStreamPlace(() -> open(request, options, connection));
+    }
+
+    private static Optional<Long> process(ApiRequest request) {
+        return request.parameter("process").map(text -> {
+            if (!text.matches("(?!0{16})[0-9a-f]{16}")) {
+                throw HttpError.invalid(
+                        "the parameter 'process' must be the value of the header Rumor-Process, not '" + text + "'");
+            }
+            return HexFormat.fromHexDigitsToLong(text);
+        });
     }
 
     private static Duration expiry(String text) {
@@ -79,7 +120,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
     }
 
     /// The limit is checked first, because a refused request must not create a consumer or end its connection.
-    private ApiResponse open(ApiRequest request, ConsumerOptions options) {
+    private ApiResponse open(ApiRequest request, ConsumerOptions options, ConsumerConnection connection) {
         Runnable release = readers.tryAdd().orElseThrow(ReaderLimit::refusal);
         AtomicBoolean hasStream = new AtomicBoolean();
         request.answered().thenRun(() -> {
@@ -87,18 +128,29 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                 release.run();
             }
         });
-        return ApiResponse.after(consumers(request).open(options, ANY_CONNECTION), stream -> {
+        return ApiResponse.after(consumers(request).open(options, connection), stream -> {
             hasStream.set(true);
             return new ApiResponse.Streamed(
                     ApiResponse.JSON_LINES,
                     new BatchStream<>(stream, sessions, release, new ConsumerLines(stream)::part),
-                    true);
+                    true,
+                    Map.of(
+                            "rumor-consumer",
+                            stream.isNew() ? "created" : "continued",
+                            "rumor-process",
+                            HexFormat.of().toHexDigits(connection.process().id())));
         });
     }
 
     private ApiResponse acknowledge(ApiRequest request) {
         return ApiResponse.after(
-                consumers(request).acknowledge(nameToChange(request), ANY_CONNECTION, AckRequest.parse(request), true),
+                consumers(request)
+                        .acknowledge(
+                                nameToChange(request),
+                                process(request).orElse(0L),
+                                ANY_CONNECTION,
+                                AckRequest.parse(request),
+                                true),
                 isSaved -> ApiResponse.json(new JsonObject().put("saved", isSaved)));
     }
 
@@ -126,9 +178,21 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         });
     }
 
-    private ApiResponse handling(ApiRequest request) {
+    private ApiResponse dismiss(ApiRequest request) {
         return ApiResponse.after(
-                consumers(request).handling(StatusEndpoint.recordId(request)),
+                consumers(request)
+                        .dismiss(
+                                nameToChange(request), request.parameter("host").orElse("")),
+                hosts -> ApiResponse.json(ConsumerJson.dismissed(hosts)));
+    }
+
+    private ApiResponse handling(ApiRequest request) {
+        RecordId id = StatusEndpoint.recordId(request);
+        Optional<Duration> within =
+                HttpError.parse(() -> request.parameter("within").map(Quantity::parseTimeout));
+        return ApiResponse.after(
+                within.map(time -> consumers(request).await(id, Optional.empty(), time))
+                        .orElseGet(() -> consumers(request).handling(id)),
                 handling -> encode(handling, ApiResponse::json));
     }
 

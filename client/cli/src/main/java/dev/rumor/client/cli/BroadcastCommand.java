@@ -49,7 +49,9 @@ public final class BroadcastCommand implements Callable<Integer> {
         "With --wait handled, the command waits until each consumer of the topic has handled the record. It lists the "
                 + "other consumers and the replies, and exits with code 4 unless a consumer exists and all have "
                 + "handled the record. With --json, the keys are id, handled, hosts, handled_hosts and consumers "
-                + "(objects with host, name, state, description and reply).",
+                + "(objects with host, name, state, description and reply). An id that cannot come next in the "
+                + "output is printed on standard error; 'rumor status ID --wait handled' continues its wait. All "
+                + "lines are sent at once, and the time of each begins when the previous one has its result.",
         ""
     };
 
@@ -201,8 +203,7 @@ public final class BroadcastCommand implements Callable<Integer> {
     private Optional<HandledBroadcaster> handledBroadcaster(RumorClient client) {
         return waitOptions
                 .handledWithin()
-                .map(within -> new HandledBroadcaster(
-                        payload -> client.broadcastHandled(topic, payload, within), json, quiet, stdio));
+                .map(within -> new HandledBroadcaster(client, topic, within, json, quiet, stdio));
     }
 
     private int broadcastLines(RumorClient client, InputStream input) throws InterruptedException {
@@ -212,7 +213,14 @@ public final class BroadcastCommand implements Callable<Integer> {
         LineReader bytes = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
         LineReader lines = raw ? bytes : bytes.asText();
         Optional<HandledBroadcaster> handled = handledBroadcaster(client);
-        return handled.isPresent() ? handled.get().sendLines(lines) : broadcastInBatches(client, lines);
+        if (handled.isEmpty()) {
+            return broadcastInBatches(client, lines);
+        }
+        try (RumorClient sender = node.connect()) {
+            var broadcaster = new LineBroadcaster(
+                    sender, topic, wait, lines, sender.status().limits());
+            return handled.get().sendLines(lines, broadcaster, this::reportFailure);
+        }
     }
 
     private int broadcastInBatches(RumorClient client, LineReader lines) throws InterruptedException {
@@ -298,11 +306,11 @@ public final class BroadcastCommand implements Callable<Integer> {
         return ExitCode.FAILED.number();
     }
 
-    static String firstUnconfirmed(long line) {
+    private static String firstUnconfirmed(long line) {
         return "the first line that was not confirmed is line " + line;
     }
 
-    static String unknownOutcome(long first, long last) {
+    private static String unknownOutcome(long first, long last) {
         return first == last
                 ? "line " + first + " was sent, but it is unknown whether it was stored"
                 : "lines " + first + " to " + last + " were sent, but it is unknown whether they were stored";

@@ -24,10 +24,10 @@ import picocli.CommandLine.ParameterException;
 public final class ConsumersCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "List consumers and jobs, or remove one.",
+        "List consumers and jobs, remove one, or dismiss its failures.",
         "",
-        "'rumor tail --consumer NAME' creates a consumer. STATE is running, stuck (records have waited for a minute "
-                + "without progress), failing, stopped, or unknown (its host has not answered). LAG is the number of "
+        "'rumor tail --consumer NAME' creates a consumer. STATE is running, stuck or behind (a record has waited for a "
+                + "minute), failing, stopped, or unknown (its host has not answered). LAG is the number of "
                 + "records and gaps that it has not acknowledged.",
         "",
         "For each job of 'rumor apply', INSTALLED is the newest change in its files. Equal hosts share a line.",
@@ -35,15 +35,20 @@ public final class ConsumersCommand implements Callable<Integer> {
         "'rumor consumers remove NAME' removes a consumer, and ends its program. The name job:NAME removes a stopped "
                 + "job. The command exits with code 1 if no host had that name.",
         "",
+        "'rumor doctor' reports a failed or lost record for a day. 'rumor consumers dismiss NAME' ends this finding.",
+        "",
         "With --json, prints an object with the key consumers: an array of objects with host, name, client, topics, "
-                + "state, description, needs_attention and, if known, lag, expiry_ms and last_failure. The key jobs "
-                + "has objects with host, name, directory, state, description, needs_attention and, if known, "
-                + "installed. After remove, the key is removed_on.",
+                + "state, description, needs_attention, temporary and, if known, lag, expiry_ms and last_failure. The "
+                + "key jobs has objects with host, name, directory, state, description, needs_attention and, if known, "
+                + "installed. After remove, the key is removed_on, and after dismiss, dismissed_on.",
         ""
     };
 
     private CommandSpec spec;
-    private boolean removes;
+
+    /// Null for the list.
+    private String action;
+
     private String name;
     private String host;
     private boolean json;
@@ -58,19 +63,19 @@ public final class ConsumersCommand implements Callable<Integer> {
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("consumers", this, DESCRIPTION)
                 .parameter(
-                        positional(0, "ACTION", false, "The word remove, to remove the consumer NAME."),
+                        positional(0, "ACTION", false, "The word remove or dismiss."),
                         ConsumersCommand::parseAction,
-                        value -> removes = value != null)
+                        value -> action = value)
                 .parameter(
-                        positional(1, "NAME", false, "The consumer to remove, or job:NAME."),
+                        positional(1, "NAME", false, "The consumer, or job:NAME."),
                         ConsumerMessages::checkRemovedName,
                         value -> name = value)
                 .option(
                         named(
                                 "--host",
                                 "NAME",
-                                "A member, or '*' for all. Default: all for the list, and the member of --node for "
-                                        + "remove."),
+                                "A member, or '*' for all. Default: all for the list, and the member of --node for an "
+                                        + "ACTION."),
                         text -> text,
                         value -> host = value)
                 .flag("--json", "Print JSON.", value -> json = value);
@@ -79,24 +84,27 @@ public final class ConsumersCommand implements Callable<Integer> {
     }
 
     private static String parseAction(String word) {
-        if (!word.equals("remove")) {
-            throw new IllegalArgumentException("must be remove, not '" + word + "'; without it, the command lists all");
+        if (!word.equals("remove") && !word.equals("dismiss")) {
+            throw new IllegalArgumentException(
+                    "must be remove or dismiss, not '" + word + "'; without it, the command lists all");
         }
         return word;
     }
 
     @Override
     public Integer call() {
-        if (removes && name == null) {
-            throw new ParameterException(spec.commandLine(), "remove needs NAME");
-        } else if (removes && host == null && node.namesSeveral()) {
-            throw new ParameterException(spec.commandLine(), "with a list of nodes, remove needs --host");
+        if (action != null && name == null) {
+            throw new ParameterException(spec.commandLine(), action + " needs NAME");
+        } else if (action != null && host == null && node.namesSeveral()) {
+            throw new ParameterException(spec.commandLine(), "with a list of nodes, " + action + " needs --host");
         }
         try (RumorClient client = node.connect()) {
-            if (removes) {
+            if (action == null) {
+                list(client, host == null ? "*" : host);
+            } else if (action.equals("remove")) {
                 remove(client);
             } else {
-                list(client, host == null ? "*" : host);
+                dismiss(client);
             }
         }
         stdio.out().flush();
@@ -106,12 +114,27 @@ public final class ConsumersCommand implements Callable<Integer> {
     private void remove(RumorClient client) {
         List<String> hosts = client.removeConsumer(name, host == null ? "" : host);
         if (hosts.isEmpty()) {
-            String place = host == null || host.isEmpty()
-                    ? "this node; --host selects another member"
-                    : host.equals("*") ? "any host" : host;
-            throw RumorException.failed("there is no consumer " + name + " on " + place);
+            throw RumorException.failed("there is no consumer " + name + " on " + place());
         }
         stdio.out().println(json ? ConsumerJson.removed(hosts) : "removed " + name + " on " + String.join(", ", hosts));
+    }
+
+    private void dismiss(RumorClient client) {
+        List<String> hosts = client.dismissFailures(name, host == null ? "" : host);
+        if (hosts.isEmpty()) {
+            throw RumorException.failed("there are no failures of " + name + " on " + place());
+        }
+        stdio.out()
+                .println(
+                        json
+                                ? ConsumerJson.dismissed(hosts)
+                                : "dismissed the failures of " + name + " on " + String.join(", ", hosts));
+    }
+
+    private String place() {
+        return host == null || host.isEmpty()
+                ? "this node; --host selects another member"
+                : host.equals("*") ? "any host" : host;
     }
 
     /// Jobs run during an upgrade too, so a member of release 0.5 hides only the consumers.

@@ -1,96 +1,186 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Handling;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.SentRecord;
+import dev.rumor.client.Versions;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.json.ConsumerJson;
 import java.io.IOException;
-import java.util.function.Function;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/// Broadcasts one record at a time for `--wait handled`, and prints the result of each.
+/// Broadcasts records for `--wait handled`, and prints the result of each. An id is printed before its wait, so that
+/// `rumor status` can continue an interrupted command.
 @NullMarked
 final class HandledBroadcaster {
 
-    private final Function<byte[], Handling> broadcast;
+    /// The number of stored lines that can wait for their turn.
+    private static final int MAX_AHEAD = 65_536;
+
+    /// Reports a batch that is not stored, and returns the exit code.
+    interface FailureReport {
+        int print(LineBroadcaster.Batch failed, RumorException reason, List<LineBroadcaster.Batch> sentAfter);
+    }
+
+    private final RumorClient client;
+    private final String topic;
+    private final Duration within;
     private final boolean json;
     private final boolean quiet;
     private final Stdio stdio;
 
-    HandledBroadcaster(Function<byte[], Handling> broadcast, boolean json, boolean quiet, Stdio stdio) {
-        this.broadcast = broadcast;
+    /// A daemon of release 0.6 waits only for a record that the same request stores.
+    private final boolean storesFirst;
+
+    /// The waits of the lines. Each returns an exit code, or -1 at the end.
+    private final BlockingQueue<IntSupplier> turns = new LinkedBlockingQueue<>(MAX_AHEAD);
+
+    private volatile long printedLines;
+
+    /// Fails before anything is stored if the daemon cannot ask the members.
+    ///
+    /// @param client must have no other request during a wait
+    HandledBroadcaster(RumorClient client, String topic, Duration within, boolean json, boolean quiet, Stdio stdio) {
+        this.client = client;
+        this.topic = topic;
+        this.within = within;
         this.json = json;
         this.quiet = quiet;
         this.stdio = stdio;
+        Versions versions = client.versions();
+        client.consumers(versions.cluster().matches("0\\.[0-5]") ? "*" : "");
+        this.storesFirst = !versions.daemon().startsWith("0.6.");
     }
 
     /// Returns the exit code.
     int send(byte[] payload) {
-        Handling handling = broadcast.apply(payload);
-        try {
-            print(handling);
-        } catch (Output.PipeClosedException closed) {
-            // `head` must not turn a record that is not handled into a success.
+        if (!storesFirst) {
+            Handling handling = client.broadcastHandled(topic, payload, within);
+            printId(handling.id());
+            return print(handling);
         }
-        return (handling.isHandled() ? ExitCode.DONE : ExitCode.TIMED_OUT).number();
+        return await(stored(1, client.broadcast(topic, payload), payload));
     }
 
-    /// Continues after a line that is stored but not handled. Returns the exit code.
-    int sendLines(LineReader lines) {
-        boolean areHandled = true;
-        for (long number = 1; ; number++) {
-            Handling handling;
-            try {
-                byte[] line = next(lines);
-                if (line == null) {
-                    return (areHandled ? ExitCode.DONE : ExitCode.TIMED_OUT).number();
+    /// Standard output has each id directly before its result, so the others go to standard error.
+    private SentRecord stored(long line, RecordId id, byte[] payload) {
+        if (json || !quiet && line > printedLines + 1) {
+            stdio.printError("stored " + id);
+        }
+        return SentRecord.of(id, topic, payload);
+    }
+
+    private int await(SentRecord sent) {
+        printId(sent.id());
+        try {
+            return print(client.awaitHandling(sent, within));
+        } catch (RumorException e) {
+            stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
+            throw e;
+        }
+    }
+
+    // --- lines
+
+    /// Stores all lines at once, and waits for one after the other. Continues after a line that is not handled.
+    ///
+    /// @param broadcaster uses another client, and has not started
+    /// @return the exit code
+    int sendLines(LineReader lines, LineBroadcaster broadcaster, FailureReport report) throws InterruptedException {
+        Thread reader = new Thread(() -> addTurns(lines, broadcaster, report), "rumor-stored-lines");
+        reader.setDaemon(true);
+        reader.start();
+        int worst = ExitCode.DONE.number();
+        try {
+            for (int code = turns.take().getAsInt();
+                    code >= 0;
+                    code = turns.take().getAsInt()) {
+                if (code != ExitCode.DONE.number() && code != ExitCode.TIMED_OUT.number()) {
+                    return code;
                 }
-                handling = broadcast.apply(line);
-            } catch (RumorException e) {
-                return reportFailure(number, e);
+                worst = Math.max(worst, code);
+                printedLines++;
             }
-            areHandled &= handling.isHandled();
-            try {
-                print(handling);
-            } catch (Output.PipeClosedException | RumorException notPrinted) {
-                String reason = notPrinted instanceof RumorException ? notPrinted.getMessage() : "the pipe is closed";
-                stdio.printError(reason + "; stopped after line " + number);
-                return ExitCode.FAILED.number();
-            }
+            return worst;
+        } catch (RumorException e) {
+            stdio.printError("line " + (printedLines + 1) + ": " + e.getMessage());
+            stdio.printError("the results from this line on are unknown, and later lines can be stored");
+            return ExitCode.of(e).number();
+        } finally {
+            broadcaster.stop();
+            reader.interrupt();
         }
     }
 
-    private static byte @Nullable [] next(LineReader lines) {
+    private void addTurns(LineReader lines, LineBroadcaster broadcaster, FailureReport report) {
         try {
-            return lines.next();
-        } catch (IOException e) {
-            throw RumorException.failed("cannot read the input: " + e.getMessage());
+            IntSupplier last = () -> -1;
+            try {
+                if (storesFirst) {
+                    storeAll(broadcaster.start(), report);
+                } else {
+                    readAll(lines);
+                }
+            } catch (IOException | RuntimeException e) {
+                last = () -> {
+                    throw e instanceof RuntimeException known
+                            ? known
+                            : RumorException.failed("cannot read the input: " + e.getMessage());
+                };
+            }
+            turns.put(last);
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private int reportFailure(long line, RumorException reason) {
-        stdio.printError("line " + line + ": " + reason.getMessage());
-        stdio.printError(BroadcastCommand.firstUnconfirmed(line));
-        if (reason.kind() != RumorException.Kind.FAILED) {
-            stdio.printError(BroadcastCommand.unknownOutcome(line, line));
+    private void storeAll(LineBroadcaster broadcaster, FailureReport report) throws InterruptedException {
+        for (LineBroadcaster.Batch next = broadcaster.next(() -> {}); next != null; next = broadcaster.next(() -> {})) {
+            LineBroadcaster.Batch batch = next;
+            try {
+                Acknowledgement result = batch.await();
+                for (int k = 0; k < batch.lines(); k++) {
+                    SentRecord sent = stored(
+                            batch.first() + k, result.id(k), batch.payloads().get(k));
+                    turns.put(() -> await(sent));
+                }
+            } catch (RumorException e) {
+                List<LineBroadcaster.Batch> sentAfter = broadcaster.stop();
+                turns.put(() -> report.print(batch, e, sentAfter));
+                return;
+            }
         }
-        return ExitCode.of(reason).number();
     }
 
-    private void print(Handling handling) {
-        if (!quiet) {
-            stdio.out().println(json ? ConsumerJson.handling(handling) : handling.id());
+    private void readAll(LineReader lines) throws IOException, InterruptedException {
+        for (byte[] next = lines.next(); next != null; next = lines.next()) {
+            byte[] line = next;
+            turns.put(() -> send(line));
         }
-        if (!json && !handling.consumers().isEmpty()) {
-            HandlingPrinter.print(handling.consumers(), stdio.out());
+    }
+
+    private void printId(RecordId id) {
+        try {
+            if (!json && !quiet) {
+                stdio.out().println(id);
+                stdio.out().flush();
+            }
+        } catch (Output.PipeClosedException closed) {
+            // The exit code still reports the result.
         }
-        stdio.out().flush();
-        if (handling.consumers().isEmpty()) {
-            stdio.printError("not handled: no consumer reads this topic; the record is stored");
-        }
+    }
+
+    private int print(Handling handling) {
+        return HandlingPrinter.report(handling, json, stdio).number();
     }
 }

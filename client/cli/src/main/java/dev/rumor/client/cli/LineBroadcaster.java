@@ -32,9 +32,14 @@ final class LineBroadcaster {
     private static final int MAX_PENDING_BATCHES = 64;
 
     /// @param first the number of the first line, counted from 1
-    record Batch(long first, int lines, long bytes, CompletableFuture<Acknowledgement> result) {
+    record Batch(long first, List<byte[]> payloads, long bytes, CompletableFuture<Acknowledgement> result) {
+
+        int lines() {
+            return payloads.size();
+        }
+
         long last() {
-            return first + lines - 1;
+            return first + lines() - 1;
         }
 
         Acknowledgement await() {
@@ -46,7 +51,7 @@ final class LineBroadcaster {
         }
     }
 
-    private static final Batch END = new Batch(0, 0, 0, null);
+    private static final Batch END = new Batch(0, List.of(), 0, null);
 
     private final RumorClient client;
     private final String topic;
@@ -167,7 +172,7 @@ final class LineBroadcaster {
             throw new InterruptedException();
         }
         long bytes = collectedLines.stream().mapToLong(line -> line.length).sum();
-        Batch batch = new Batch(firstLine, collectedLines.size(), bytes, broadcastCollectedLines());
+        Batch batch = new Batch(firstLine, collectedLines, bytes, broadcastCollectedLines());
         batches.add(batch);
         firstLine += collectedLines.size();
         collectedLines = new ArrayList<>();
@@ -186,6 +191,6 @@ final class LineBroadcaster {
     /// Reports a failure to the command as the result of a batch without lines.
     private void addFailure(Throwable reason) throws InterruptedException {
         sendCollectedLines();
-        batches.add(new Batch(firstLine, 0, 0, CompletableFuture.failedFuture(reason)));
+        batches.add(new Batch(firstLine, List.of(), 0, CompletableFuture.failedFuture(reason)));
     }
 }

@@ -15,6 +15,7 @@ import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class StatusCommand implements Callable<Integer> {
 
@@ -35,6 +37,9 @@ public final class StatusCommand implements Callable<Integer> {
         "With the ID of a record, as printed by broadcast, shows how many active members have stored that record, and "
                 + "which ones have not. Exits with code 1 if the node does not know this. If the record has "
                 + "consumers, it also shows which of them have handled it.",
+        "",
+        "With --wait handled, it continues the wait of broadcast or set instead, with the same summary and exit codes. With --json, "
+                + "it then prints the object of 'rumor broadcast --wait handled'.",
         "",
         "For each origin, the table shows the numbers of records as in their ids: the log begins after BEGIN, this "
                 + "node has stored everything up to STORED, and all active members have stored everything up to "
@@ -59,6 +64,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     private RecordId record;
     private boolean json;
+    private CommandSpec spec;
+    private final WaitOptions waitOptions = new WaitOptions(WaitOptions.Handlers.CONSUMERS);
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -76,13 +83,22 @@ public final class StatusCommand implements Callable<Integer> {
                         RecordId::parse,
                         value -> record = value)
                 .flag("--json", "Print JSON.", value -> json = value);
-        return node.addTo(command);
+        spec = node.addTo(waitOptions.addHandledTo(command));
+        return spec;
     }
 
     @Override
     public Integer call() {
+        waitOptions.checkHandled(spec);
+        Optional<Duration> within = waitOptions.handledWithin();
+        if (within.isPresent() && record == null) {
+            throw new ParameterException(spec.commandLine(), "--wait needs the ID of a record");
+        }
         try (RumorClient client = node.connect()) {
-            if (record != null) {
+            if (within.isPresent()) {
+                return HandlingPrinter.report(client.awaitHandling(record, within.get()), json, stdio)
+                        .number();
+            } else if (record != null) {
                 printRecord(client);
             } else {
                 printStatus(client);

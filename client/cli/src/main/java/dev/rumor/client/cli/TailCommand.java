@@ -36,7 +36,8 @@ public final class TailCommand implements Callable<Integer> {
         "The output has the same format as the output of read.",
         "",
         "With --consumer, the daemon remembers which records were printed or handled. The next run continues there, "
-                + "and gets each record at least once. 'rumor broadcast --wait handled' waits for consumers.",
+                + "and gets each record at least once. 'rumor broadcast --wait handled' waits for consumers. With "
+                + "--temporary, the consumer begins now and ends with this process.",
         "",
         "The command of --exec gets the payload on standard input, and the variables $RUMOR_ID, $RUMOR_TOPIC, "
                 + "$RUMOR_ORIGIN (the name of a member), $RUMOR_TIME and $RUMOR_ATTEMPT. A failed command is repeated, "
@@ -78,12 +79,13 @@ public final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         handler = createHandler();
-        try (RecordConsumer consumer = source.open(spec, stdio)) {
+        try (RecordConsumer consumer = source.open(spec, stdio, handler != null)) {
             if (reportsContact) {
                 consumer.onContactChange(this::printContact);
             }
             followUntilSignal(consumer);
             flush(consumer);
+            source.end();
         } catch (RumorException e) {
             // The exit code of that kind is reserved for keys and rollouts.
             throw e.kind() == RumorException.Kind.CONDITION_FAILED ? RumorException.failed(e.getMessage()) : e;
@@ -152,6 +154,7 @@ public final class TailCommand implements Callable<Integer> {
             if (handler == null) {
                 printer.stop();
             } else {
+                source.end();
                 handler.stop();
             }
             if (consumer instanceof UnnamedConsumer) {

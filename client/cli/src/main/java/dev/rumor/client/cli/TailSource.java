@@ -11,6 +11,7 @@ import dev.rumor.client.Subscription;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.CursorArgument;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
@@ -31,6 +32,10 @@ final class TailSource {
     private String from;
     private String name;
     private Duration expiry;
+    private boolean isTemporary;
+
+    /// Empty unless a consumer runs commands.
+    private Optional<Sidecar> sidecar = Optional.empty();
 
     TailSource(ReaderOptions reader, NodeOptions node) {
         this.reader = reader;
@@ -61,7 +66,11 @@ final class TailSource {
                                 "DURATION",
                                 "Remove the consumer when it has been stopped for this time. Default: never."),
                         Quantity::parseTtl,
-                        value -> expiry = value);
+                        value -> expiry = value)
+                .flag(
+                        "--temporary",
+                        "End the consumer with this process. Many processes can then use its name at once.",
+                        on -> isTemporary = on);
     }
 
     boolean isNamed() {
@@ -69,7 +78,10 @@ final class TailSource {
     }
 
     /// Checks the options, and connects. A new node is not ready until it has met its cluster, so this method waits.
-    RecordConsumer open(CommandSpec spec, Stdio stdio) throws InterruptedException {
+    RecordConsumer open(CommandSpec spec, Stdio stdio, boolean runsCommands) throws InterruptedException {
+        sidecar = Optional.of(node)
+                .filter(any -> isNamed() && runsCommands)
+                .map(each -> Sidecar.create(each, isTemporary));
         Supplier<RecordConsumer> connect = isNamed() ? consumer(spec, stdio::printError) : subscription(spec, stdio);
         for (boolean isFirst = true; ; isFirst = false) {
             try {
@@ -86,8 +98,9 @@ final class TailSource {
     }
 
     private Supplier<RecordConsumer> subscription(CommandSpec spec, Stdio stdio) {
-        if (expiry != null) {
-            throw new ParameterException(spec.commandLine(), "--expire needs --consumer");
+        if (expiry != null || isTemporary) {
+            throw new ParameterException(
+                    spec.commandLine(), (isTemporary ? "--temporary" : "--expire") + " needs --consumer");
         }
         ReaderOptions.Request request = reader.toRequest(from, spec, stdio);
         return () -> new UnnamedConsumer(node.whenListening(() -> Subscription.open(
@@ -98,6 +111,8 @@ final class TailSource {
         if (node.namesSeveral()) {
             throw new ParameterException(
                     spec.commandLine(), "a consumer belongs to one daemon, so --node or RUMOR_NODE must name only one");
+        } else if (isTemporary && expiry != null) {
+            throw new ParameterException(spec.commandLine(), "--temporary and --expire cannot be combined");
         }
         ConsumerOptions options;
         try {
@@ -107,8 +122,15 @@ final class TailSource {
         }
         return () -> {
             try (RumorClient client = node.connect()) {
-                return client.consume(options, log);
+                ConsumerOptions chosen = isTemporary ? options.temporary() : options;
+                return sidecar.map(each -> client.consume(chosen, each.process(), log))
+                        .orElseGet(() -> client.consume(chosen, log));
             }
         };
+    }
+
+    /// Call this before an intended end.
+    void end() {
+        sidecar.ifPresent(Sidecar::end);
     }
 }

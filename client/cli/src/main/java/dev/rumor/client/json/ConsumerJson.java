@@ -53,9 +53,12 @@ public final class ConsumerJson {
                 .put("topics", status.topics())
                 .put("state", status.state().label())
                 .put("description", status.description())
-                .put("needs_attention", status.needsAttention());
+                .put("needs_attention", status.needsAttention())
+                .put("temporary", status.isTemporary());
         status.lag().ifPresent(lag -> json.put("lag", lag));
-        status.expiry().ifPresent(expiry -> json.put("expiry_ms", expiry.toMillis()));
+        status.expiry()
+                .filter(any -> !status.isTemporary())
+                .ifPresent(expiry -> json.put("expiry_ms", expiry.toMillis()));
         status.lastFailure()
                 .ifPresent(failure -> json.put(
                         "last_failure",
@@ -93,5 +96,10 @@ public final class ConsumerJson {
     /// @param hosts the members that have removed a consumer
     public static JsonObject removed(List<String> hosts) {
         return new JsonObject().put("removed_on", hosts);
+    }
+
+    /// @param hosts the members that have had failures of a consumer
+    public static JsonObject dismissed(List<String> hosts) {
+        return new JsonObject().put("dismissed_on", hosts);
     }
 }

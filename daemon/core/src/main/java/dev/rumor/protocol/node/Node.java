@@ -638,6 +638,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         return antiEntropy.catchUpTarget();
     }
 
+    /// See [Fetcher#targets].
+    public Map<Origin, Long> fetchTargets() {
+        return fetcher.targets();
+    }
+
     public KnownMembers knownMembers() {
         return new KnownMembers(directory, membership, links);
     }

@@ -18,7 +18,8 @@ public interface Question {
         HANDLING(6),
         CONSUMERS(6),
         JOBS(6),
-        RESTARTS(6);
+        RESTARTS(6),
+        DISMISS(7);
 
         private final ClusterVersion since;
 

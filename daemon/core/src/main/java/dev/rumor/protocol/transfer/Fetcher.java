@@ -319,6 +319,17 @@ public final class Fetcher implements Timed {
         return requests.values().stream().anyMatch(request -> !request.lacksSource);
     }
 
+    /// For each log that lacks records which a peer can provide, the last of them.
+    public Map<Origin, Long> targets() {
+        Map<Origin, Long> targets = new LinkedHashMap<>();
+        requests.forEach((key, request) -> {
+            if (!key.isRepair() && !request.lacksSource) {
+                targets.put(key.origin(), request.target);
+            }
+        });
+        return targets;
+    }
+
     /// Whether this node has requested records of this origin from the peer.
     public boolean hasRequested(Link link, Origin origin) {
         return !requests.isEmpty()

@@ -119,7 +119,7 @@ final class KeyWriter {
 
     /// The event loop passes the records to the node in the order in which they were prepared, and not while the node
     /// handles an event.
-    private Runnable append(
+    Runnable append(
             Preparation prepared, ClusterVersion needed, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         switch (prepared) {

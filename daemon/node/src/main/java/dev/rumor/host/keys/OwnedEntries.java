@@ -3,6 +3,8 @@ package dev.rumor.host.keys;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Wait;
+import dev.rumor.history.Authorship;
 import dev.rumor.host.Callback;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
@@ -19,6 +21,7 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +44,13 @@ import org.jspecify.annotations.Nullable;
 public final class OwnedEntries {
 
     /// @param value null if the entry was deleted. Do not change the array
-    public record Value(Origin writer, String path, byte @Nullable [] value, Instant written, boolean isExternal) {}
+    public record Value(
+            Origin writer,
+            String path,
+            byte @Nullable [] value,
+            Instant written,
+            boolean isExternal,
+            Lifetime lifetime) {}
 
     /// The calls run on the event loop, and begin when the map has the values of the cluster or is too small.
     public interface Observer {
@@ -177,7 +186,8 @@ public final class OwnedEntries {
                 path,
                 entry.isVisible() ? entry.value() : null,
                 Instant.ofEpochMilli(entry.wallMillis()),
-                isExternal);
+                isExternal,
+                entry.lifetime());
     }
 
     /// Call this on the event loop after each event of the node.
@@ -224,10 +234,28 @@ public final class OwnedEntries {
     /// @param changes by path; an empty value deletes the entry
     /// @param isLimited whether the capacity of the members limits this write
     public CompletableFuture<Void> write(String member, Map<String, Optional<byte[]>> changes, boolean isLimited) {
+        return write(member, changes, isLimited, Lifetime.WHILE_UP, Wait.local());
+    }
+
+    /// Like [#write(String, Map, boolean)]. With another lifetime, the entries outlast the membership.
+    ///
+    /// @param wait the future also succeeds if the members do not confirm the write in time
+    public CompletableFuture<Void> write(
+            String member, Map<String, Optional<byte[]>> changes, boolean isLimited, Lifetime lifetime, Wait wait) {
         List<Draft> drafts = new ArrayList<>();
         changes.forEach((path, value) -> drafts.add(
-                Draft.put(SystemKeys.ownedBy(member, path), value.orElse(null)).with(Lifetime.WHILE_UP)));
-        return write(drafts, isLimited);
+                Draft.put(SystemKeys.ownedBy(member, path), value.orElse(null)).with(lifetime)));
+        return write(drafts, isLimited, wait);
+    }
+
+    /// The time for the lifetimes of entries, in milliseconds since 1970.
+    public long clusterMillis() {
+        return replica.clusterMillis();
+    }
+
+    /// Whether the clocks of the members agree well enough for an entry with this lifetime.
+    public boolean allowsLifetime(Duration time) {
+        return replica.findProblemOfLifetime(time.toMillis()).isEmpty();
     }
 
     /// Like [#write(String, Map, boolean)], for the entries of external nodes.
@@ -235,12 +263,12 @@ public final class OwnedEntries {
         List<Draft> drafts = new ArrayList<>();
         changes.forEach(
                 (path, value) -> drafts.add(Draft.put(SystemKeys.of(SystemKeys.EXTERNAL + path), value.orElse(null))));
-        return write(drafts, true);
+        return write(drafts, true, Wait.local());
     }
 
-    private CompletableFuture<Void> write(List<Draft> drafts, boolean isLimited) {
+    private CompletableFuture<Void> write(List<Draft> drafts, boolean isLimited, Wait wait) {
         CompletableFuture<Void> writable = new CompletableFuture<>();
-        CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited));
+        CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited, wait));
         try {
             loop.execute(() -> keys.whyNotReady()
                     .filter(problem -> !keys.acceptsWrites())
@@ -251,7 +279,7 @@ public final class OwnedEntries {
         return written;
     }
 
-    private CompletableFuture<Void> writeNow(List<Draft> drafts, boolean isLimited) {
+    private CompletableFuture<Void> writeNow(List<Draft> drafts, boolean isLimited, Wait wait) {
         String problem = isLimited ? replica.writeLimits().findProblemOfCapacity(drafts) : "";
         if (!problem.isEmpty()) {
             throw new NodeException(ErrorCode.QUOTA, problem);
@@ -263,7 +291,7 @@ public final class OwnedEntries {
             Draft draft = drafts.get(k);
             bytes += draft.key().length() + (draft.value() == null ? 0 : draft.value().length);
             if (bytes > ATOMIC_BYTES || k == drafts.size() - 1) {
-                records.add(append(drafts.subList(first, k + 1)));
+                records.add(append(drafts.subList(first, k + 1), wait));
                 first = k + 1;
                 bytes = 0;
             }
@@ -271,9 +299,15 @@ public final class OwnedEntries {
         return CompletableFuture.allOf(records.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<?> append(List<Draft> drafts) {
+    private CompletableFuture<?> append(List<Draft> drafts, Wait wait) {
         CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
-        keys.writer().append(replica.prepare(drafts, Attributes.NONE), completing(result));
+        keys.writer()
+                .append(
+                        replica.prepare(drafts, Attributes.NONE),
+                        ClusterVersion.V0_2,
+                        Authorship.NONE,
+                        wait,
+                        completing(result));
         return result;
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.host.records;
 
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,4 +18,7 @@ public interface LogHolder {
     ///
     /// @param last the number of its last record
     void forgotten(Origin origin, long last);
+
+    /// The members have deleted all records of a former member, and this node lacks some of them.
+    void closed(Removal removal);
 }

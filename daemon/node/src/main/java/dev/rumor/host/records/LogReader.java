@@ -141,6 +141,17 @@ public final class LogReader implements AutoCloseable {
         position.move(from, after, to);
     }
 
+    /// The reader gets a gap instead of the remaining records up to this number. Call this on the event loop.
+    ///
+    /// @return false if the reader has passed them
+    public boolean lose(Origin origin, long upTo) {
+        boolean isAhead = position.number(origin) < upTo;
+        position.setUnknown(origin, upTo);
+        position.extend(origin, upTo);
+        continueReading();
+        return isAhead;
+    }
+
     /// The log of this origin does not exist any more.
     void remove(Origin origin, boolean isRetired) {
         batch.end();

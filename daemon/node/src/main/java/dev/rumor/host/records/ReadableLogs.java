@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,8 +48,7 @@ public final class ReadableLogs {
 
     private final Map<Origin, ReadableLog> logs = new HashMap<>();
 
-    /// The [Removal#storedUpTo] of each removed origin.
-    private final Map<Origin, Long> removals = new HashMap<>();
+    private final Map<Origin, Removal> removals = new HashMap<>();
 
     private final Set<Origin> members = new HashSet<>();
 
@@ -94,8 +94,13 @@ public final class ReadableLogs {
 
     /// Whether the members have stopped exchanging the records of a removed origin up to this number.
     boolean isClosed(Origin origin, long upTo) {
-        Long storedUpTo = removals.get(origin);
-        return storedUpTo == null ? removals.size() >= KEPT_REMOVALS : storedUpTo >= upTo;
+        Removal removal = removals.get(origin);
+        return removal == null ? removals.size() >= KEPT_REMOVALS : removal.storedUpTo() >= upTo;
+    }
+
+    /// The removals in the member list, by origin.
+    public Map<Origin, Removal> removals() {
+        return Collections.unmodifiableMap(removals);
     }
 
     /// Whether this node has no record of a former member, and will never receive those up to this number.
@@ -111,7 +116,7 @@ public final class ReadableLogs {
 
     public void entrySaved(Entry entry) {
         if (entry instanceof Removal removal) {
-            removals.put(removal.origin(), removal.storedUpTo());
+            removals.put(removal.origin(), removal);
             members.remove(removal.origin());
         } else if (entry instanceof Member && !removals.containsKey(entry.origin())) {
             members.add(entry.origin());

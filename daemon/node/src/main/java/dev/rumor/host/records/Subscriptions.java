@@ -5,6 +5,8 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.map.RetiredOrigins;
@@ -45,6 +47,7 @@ public final class Subscriptions {
     private static final long MAX_BUFFERED_BYTES_EACH = 4 << 20;
 
     private static final long CURSOR_CHECK_MILLIS = 50;
+    private static final long RELEASE_CHECK_MILLIS = 50;
     private static final int MAX_CURSOR_CHECKS = 100;
 
     /// Ends before the time limit of an HTTP request, so that the client learns the reason.
@@ -66,6 +69,7 @@ public final class Subscriptions {
 
     private final OldRecords old = new OldRecords(logs);
     private final HeldRecords held = new HeldRecords();
+    private final SenderOrder order = new SenderOrder(logs, System::nanoTime);
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
@@ -88,6 +92,11 @@ public final class Subscriptions {
 
     public OldRecords old() {
         return old;
+    }
+
+    /// See [SenderOrder#setMissing].
+    public void setMissingRecords(Supplier<Map<Origin, Long>> source) {
+        order.setMissing(source);
     }
 
     public void setHolder(LogHolder holder) {
@@ -139,10 +148,11 @@ public final class Subscriptions {
 
     /// The position at which [#open] would start, for [#follow].
     ///
+    /// @param resumes whether the position must keep the former members whose records this node will never get
     /// @throws MalformedException with a sentence for the user if the cursor is invalid
-    public ReaderStart resolve(String from) throws MalformedException {
+    public ReaderStart resolve(String from, boolean resumes) throws MalformedException {
         ReaderStart start = position(from).toStart();
-        start.position().entrySet().removeIf(each -> logs.isGone(each.getKey(), each.getValue()));
+        start.position().entrySet().removeIf(each -> !resumes && logs.isGone(each.getKey(), each.getValue()));
         return start;
     }
 
@@ -163,7 +173,11 @@ public final class Subscriptions {
     }
 
     private LogReader open(ReaderPosition position, RecordFilter filter, long limit, boolean follow) {
-        logs.newest().forEach(position::extend);
+        logs.newest().forEach((origin, last) -> {
+            if (!follow || !order.holds(origin)) {
+                position.extend(origin, last);
+            }
+        });
         LogReader reader = new LogReader(this, position, filter, limit, follow);
         if (!closed) {
             readers.add(reader);
@@ -282,14 +296,49 @@ public final class Subscriptions {
         }
     }
 
+    /// The store has got this run.
+    public void runAppended(Run run) {
+        logs.setAppended(run);
+        boolean wasHolding = order.holdsAny();
+        order.appended(run);
+        if (!wasHolding) {
+            scheduleRelease();
+        }
+    }
+
+    private void scheduleRelease() {
+        if (order.holdsAny() && !closed) {
+            loop.schedule(
+                    () -> {
+                        order.release().forEach(origin -> announce(origin, logs.last(origin), null));
+                        scheduleRelease();
+                    },
+                    RELEASE_CHECK_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    public void entrySaved(Entry entry) {
+        logs.entrySaved(entry);
+        if (entry instanceof Removal removal && removal.storedUpTo() > logs.last(removal.origin())) {
+            held.holder().ifPresent(holder -> holder.closed(removal));
+        }
+    }
+
     /// Notifies readers that these records are available, or that they are lost.
     public void recordsDelivered(Effect.Deliver effect) {
         Origin origin = effect.origin();
         logs.delivered(effect);
-        Run run = logs.appended(origin, effect.after(), effect.upTo());
+        if (!order.holds(origin)) {
+            announce(origin, effect.upTo(), logs.appended(origin, effect.after(), effect.upTo()));
+        }
+    }
+
+    /// @param run null unless it has exactly the new records
+    private void announce(Origin origin, long upTo, Run run) {
         for (LogReader reader : readers) {
             if (reader.follows() && (run == null || !reader.offer(run))) {
-                reader.position().extend(origin, logs.availableAfter(origin, 0), effect.upTo());
+                reader.position().extend(origin, logs.availableAfter(origin, 0), upTo);
             }
         }
         if (!notificationScheduled && !readers.isEmpty()) {

@@ -11,7 +11,6 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ClientIdentity;
-import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RevertProgress;
@@ -20,6 +19,7 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.ManifestKey;
+import dev.rumor.net.CloseDetector;
 import dev.rumor.net.Loops;
 import dev.rumor.net.Sockets;
 import dev.rumor.tcp.channel.ConnectionLimits;
@@ -94,6 +94,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private final ServiceHandler services;
     private final RolloutHandler rollouts;
     private final JobHandler jobs;
+    private final ConsumerHandler consumer = new ConsumerHandler();
     private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
@@ -145,6 +146,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private boolean closing;
     private Channel channel;
+    private CloseDetector closeDetector;
 
     /// Watchers read the rights on another thread.
     private volatile Rights rights = new Rights("anonymous", List.of());
@@ -175,6 +177,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
+        closeDetector = CloseDetector.addTo(channel);
         updateRights();
         framing.exempt(length -> length <= MAX_EXEMPT_BYTES && (!hasWritten || unansweredBytes == 0));
     }
@@ -272,6 +275,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Versions versions -> greet(id, versions);
             case Request.Scope report -> rollouts.report(report);
+            case Request.Signal signal -> consumer.signal(signal);
             case Request.Gate report -> rollouts.report(report);
             case Request.Watcher report -> {
                 rollouts.report(report);
@@ -501,19 +505,21 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                             new ReadOptions(read.from(), read.topic(), read.limit()), read.topics(), read.follows()),
                     UnaryOperator.identity(),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
-        } else if (reads.peek() instanceof Request.Consume(long id, ConsumerOptions options, long number)) {
+        } else if (reads.peek() instanceof Request.Consume consume) {
+            consumer.requested(consume);
             open(
-                    id,
-                    session.consumers().open(options, number),
-                    UnaryOperator.identity(),
-                    stream -> requestRecords(id, stream));
+                    consume.id(),
+                    session.consumers().open(consume.options(), consume.connection()),
+                    consumer::opened,
+                    stream -> requestRecords(consume.id(), stream));
+            updateReading();
         }
     }
 
-    private void requestRecords(long id, ConsumerStream consumer) {
-        consumer.next(batch -> post(() -> {
+    private void requestRecords(long id, ConsumerStream records) {
+        records.next(batch -> post(() -> {
             if (batch.isLast()) {
-                sendBatch(failed(id, consumer.endReason()), true);
+                sendBatch(failed(id, records.endReason()), true);
             } else {
                 sendRecords(id, batch);
             }
@@ -529,13 +535,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 rollouts.watch(reader, watch),
                 rollouts::follow,
                 batches -> requestKeys(id, watch.follows(), batches));
-        if (session.isReady()) {
+        CompletableFuture<Void> registered = jobs.registered();
+        if (session.isReady() && registered.state() == Future.State.SUCCESS) {
             open.run();
             return;
         }
         startHeartbeat(id);
         await(
-                session.ready(),
+                session.ready().thenCompose(_ -> registered),
                 ready -> {
                     heartbeat.cancel(false);
                     open.run();
@@ -628,6 +635,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         } else {
             rollouts.batchSent();
             jobs.batchSent(batch);
+            consumer.batchSent(frame);
         }
         connection.markActive();
         reply(batch, frame);
@@ -639,7 +647,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         stream = null;
         opening = null;
         rollouts.endRead();
-        jobs.endRead();
+        jobs.endRead(false);
+        consumer.endRead(false);
         services.endRead();
         endBackup();
         updateReading();
@@ -653,9 +662,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void cancelReads() {
+        boolean isByProgram = closeDetector.isClosedByOtherSide(channel);
         reads.clear();
         rollouts.endRead();
-        jobs.endRead();
+        jobs.endRead(isByProgram);
+        consumer.endRead(isByProgram);
         services.endRead();
         endBackup();
         if (opening != null) {
@@ -698,8 +709,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// While the connection is closing, incoming data is read and ignored, see `Channels.closeWithMessage`.
     private boolean canRead() {
         long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
-        // A watcher sends its reports during its watch.
-        boolean isReading = reads.size() > (rollouts.expectsReports() ? 1 : 0);
+        // A watcher sends its reports during its watch, and a consumer its acknowledgements.
+        boolean isReading = reads.size() > (rollouts.expectsReports() || consumer.expectsRequests() ? 1 : 0);
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
         boolean waitsForNode =
                 unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;

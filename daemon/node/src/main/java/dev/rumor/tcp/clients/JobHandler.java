@@ -9,6 +9,7 @@ import dev.rumor.wire.clients.Reply;
 import dev.rumor.wire.clients.Request;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// Reports the job of one connection to the node. It belongs to the event loop of the connection.
@@ -48,6 +49,11 @@ final class JobHandler {
         });
     }
 
+    /// A job gets no keys until a wait on any member would count it.
+    CompletableFuture<Void> registered() {
+        return connection.map(JobConnection::registered).orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
     /// Call this for each batch of a read.
     void batchSent(Reply batch) {
         if (connection.isPresent()
@@ -64,16 +70,16 @@ final class JobHandler {
     /// The node ends the watch for good. Returns whether it remembers the job, whose finding then has the reason.
     boolean refuse(String reason) {
         boolean isRemembered = hasReported && connection.isPresent();
-        close(reason);
+        close(reason, false);
         return isRemembered;
     }
 
-    void endRead() {
-        close("");
+    void endRead(boolean isByProgram) {
+        close("", isByProgram);
     }
 
-    private void close(String reason) {
-        connection.ifPresent(open -> open.close(reason));
+    private void close(String reason, boolean isByProgram) {
+        connection.ifPresent(open -> open.close(reason, isByProgram));
         connection = Optional.empty();
         hasReported = false;
         awaitsBatch = false;

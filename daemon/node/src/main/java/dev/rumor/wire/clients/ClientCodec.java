@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Handling;
 import dev.rumor.client.KeyAttributes;
@@ -81,6 +83,8 @@ public final class ClientCodec {
                         ? broadcast(id, request.getBroadcast())
                         : handled(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
+            case CONSUMER_SIGNAL ->
+                new Request.Signal(id, request.getConsumerSignal().getTakenBytes());
             case VERSIONS -> versions(id, request.getVersions());
             case BACKUP -> new Request.Backup(id);
             case REVERT -> HistoryCodec.decode(id, request.getRevert());
@@ -196,7 +200,11 @@ public final class ClientCodec {
                     ? new Request.Consume(
                             id,
                             ConsumerMapper.options(request),
-                            request.getConsumer().getConnection())
+                            new ConsumerConnection(
+                                    ClientProcess.fromProtobuf(
+                                            request.getConsumer().getProcess()),
+                                    request.getConsumer().getConnection(),
+                                    request.getConsumer().getResumes()))
                     : new Request.Read(
                             id,
                             request.getAfter(),

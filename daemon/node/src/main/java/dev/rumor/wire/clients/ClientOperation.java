@@ -33,7 +33,7 @@ public record ClientOperation<A, R>(
         ReplyEncoder<A, R> encoder,
         Consumer<FieldLimits> limits) {
 
-    private static final Set<String> WRITES = Set.of("forget", "remove_consumer", "restart", "skip_turns");
+    private static final Set<String> WRITES = Set.of("forget", "remove_consumer", "dismiss", "restart", "skip_turns");
 
     enum Size {
         /// A client can have thousands of these requests unanswered.

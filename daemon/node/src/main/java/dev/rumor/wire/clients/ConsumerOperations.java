@@ -1,24 +1,31 @@
 package dev.rumor.wire.clients;
 
+import dev.rumor.api.Consumers;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.SentRecord;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ConsumersRequest;
+import dev.rumor.proto.client.v2.DismissRequest;
+import dev.rumor.proto.client.v2.EndProcessRequest;
 import dev.rumor.proto.client.v2.HandlingRequest;
 import dev.rumor.proto.client.v2.RemoveConsumerRequest;
 import dev.rumor.wire.clients.ClientOperation.Size;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /// The operations about consumers. Their records are a read, and a broadcast that waits for them is a broadcast.
 @NullMarked
 final class ConsumerOperations {
 
-    record Acks(String consumer, long connection, List<ConsumerAck> batch, boolean awaitsSave) {}
+    record Acks(String consumer, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {}
 
     static final ClientOperation<Acks, Boolean> ACKNOWLEDGE = new ClientOperation<>(
             "acknowledge",
@@ -28,7 +35,7 @@ final class ConsumerOperations {
             request -> acks(request.getAcknowledge()),
             (caller, acks) -> caller.session()
                     .consumers()
-                    .acknowledge(acks.consumer(), acks.connection(), acks.batch(), acks.awaitsSave()),
+                    .acknowledge(acks.consumer(), acks.process(), acks.connection(), acks.batch(), acks.awaitsSave()),
             (reply, _, isSaved) -> reply.getAcknowledgeBuilder().setSaved(isSaved),
             limits -> limits.with(
                     AcknowledgeRequest.getDescriptor(),
@@ -41,8 +48,7 @@ final class ConsumerOperations {
             Size.LARGE,
             ClientRequest::hasHandling,
             ClientRequest::getHandling,
-            (caller, request) ->
-                    caller.session().consumers().handling(new RecordId(request.getOrigin(), request.getNumber())),
+            (caller, request) -> handling(caller.session().consumers(), request),
             (reply, _, handling) -> reply.setHandling(ConsumerMapper.resultsToProtobuf(handling.consumers())));
 
     static final ClientOperation<ConsumersRequest, List<ConsumerStatus>> LIST = new ClientOperation<>(
@@ -63,15 +69,46 @@ final class ConsumerOperations {
             (caller, request) -> caller.session().consumers().remove(request.getName(), request.getHost()),
             (reply, _, hosts) -> reply.getRemoveConsumerBuilder().addAllHosts(hosts));
 
-    static final List<ClientOperation<?, ?>> ALL = List.of(ACKNOWLEDGE, HANDLING, LIST, REMOVE);
+    static final ClientOperation<DismissRequest, List<String>> DISMISS = new ClientOperation<>(
+            "dismiss",
+            "dismissed",
+            Size.LARGE,
+            ClientRequest::hasDismiss,
+            ClientRequest::getDismiss,
+            (caller, request) -> caller.session().consumers().dismiss(request.getName(), request.getHost()),
+            (reply, _, hosts) -> reply.getDismissBuilder().addAllHosts(hosts));
+
+    static final ClientOperation<EndProcessRequest, Boolean> END_PROCESS = new ClientOperation<>(
+            "end_process",
+            "process_ended",
+            Size.SMALL,
+            ClientRequest::hasEndProcess,
+            ClientRequest::getEndProcess,
+            (caller, request) -> caller.session().consumers().endProcess(request.getProcess()),
+            (reply, _, _) -> reply.getEndProcessBuilder());
+
+    static final List<ClientOperation<?, ?>> ALL = List.of(ACKNOWLEDGE, HANDLING, LIST, REMOVE, DISMISS, END_PROCESS);
 
     private ConsumerOperations() {}
 
     private static Acks acks(AcknowledgeRequest request) {
         return new Acks(
                 request.getConsumer(),
+                request.getProcess(),
                 request.getConnection(),
                 ConsumerMapper.fromProtobuf(request),
                 request.getAwaitSave());
+    }
+
+    private static CompletableFuture<Handling> handling(Consumers consumers, HandlingRequest request) {
+        RecordId id = new RecordId(request.getOrigin(), request.getNumber());
+        return request.getWithinMs() == 0
+                ? consumers.handling(id)
+                : consumers.await(
+                        id,
+                        request.hasTopic()
+                                ? Optional.of(new SentRecord(id, request.getTopic(), request.getChecksum()))
+                                : Optional.empty(),
+                        Duration.ofMillis(Integer.toUnsignedLong(request.getWithinMs())));
     }
 }

@@ -16,6 +16,7 @@ public final class FrameLabels {
             Map.entry(Request.Broadcast.class, "broadcast"),
             Map.entry(Request.Read.class, "read"),
             Map.entry(Request.Consume.class, "consume"),
+            Map.entry(Request.Signal.class, "consumer_signal"),
             Map.entry(Request.Handled.class, "broadcast"),
             Map.entry(Request.Write.class, "write"),
             Map.entry(Request.Get.class, "get"),

@@ -1,5 +1,6 @@
 package dev.rumor.wire.clients;
 
+import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
@@ -96,8 +97,10 @@ public sealed interface Request {
 
     /// Return the records of a consumer.
     ///
-    /// @param connection see `ConsumerSpec` in client.proto
-    record Consume(long id, ConsumerOptions options, long connection) implements Request {}
+    record Consume(long id, ConsumerOptions options, ConsumerConnection connection) implements Request {}
+
+    /// See `ConsumerSignal` in client.proto.
+    record Signal(long id, long takenBytes) implements Request {}
 
     /// Broadcast one record, and wait for its consumers.
     record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}

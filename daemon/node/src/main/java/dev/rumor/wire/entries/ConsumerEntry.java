@@ -21,11 +21,18 @@ public record ConsumerEntry(
         Optional<Duration> expiry,
         long beganMillis,
         boolean readsEarlier,
-        String file) {
+        String file,
+        Lifespan lifespan)
+        implements ProgramEntry<ConsumerEntry> {
 
     public ConsumerEntry with(String owner, ConsumerOptions options) {
         return new ConsumerEntry(
-                id, owner, options.topics(), options.expiry(), beganMillis, readsEarlier, options.file());
+                id, owner, options.topics(), options.expiry(), beganMillis, readsEarlier, options.file(), lifespan);
+    }
+
+    @Override
+    public ConsumerEntry with(Lifespan other) {
+        return new ConsumerEntry(id, client, topics, expiry, beganMillis, readsEarlier, file, other);
     }
 
     public byte[] encode() {
@@ -33,8 +40,9 @@ public record ConsumerEntry(
     }
 
     ConsumerValue toProtobuf() {
-        return ConsumerValue.newBuilder()
-                .setId(id)
+        ConsumerValue.Builder value = ConsumerValue.newBuilder();
+        lifespan.toProtobuf().ifPresent(value::setLifespan);
+        return value.setId(id)
                 .setClient(client)
                 .addAllTopics(topics.patterns())
                 .setExpiryMs(expiry.map(Duration::toMillis).orElse(0L))
@@ -46,7 +54,7 @@ public record ConsumerEntry(
 
     /// Empty if the bytes are invalid.
     public static Optional<ConsumerEntry> decode(byte[] bytes) {
-        FieldLimits limits = new FieldLimits(ConsumerValue.getDescriptor())
+        FieldLimits limits = Lifespan.addLimits(new FieldLimits(ConsumerValue.getDescriptor()))
                 .with(ConsumerValue.getDescriptor(), ConsumerValue.TOPICS_FIELD_NUMBER, TopicPatterns.MAX_PATTERNS);
         try {
             return Optional.of(of(ProtobufCodec.parse(
@@ -61,9 +69,10 @@ public record ConsumerEntry(
                 value.getId(),
                 value.getClient(),
                 new TopicPatterns(value.getTopicsList()),
-                ConsumerMessages.expiry(value.getExpiryMs()),
+                ConsumerMessages.expiry(value.getExpiryMs(), value.getLifespan().getTemporary()),
                 value.getBeganMs(),
                 value.getReadsEarlier(),
-                value.getFile());
+                value.getFile(),
+                Lifespan.of(value.getLifespan()));
     }
 }

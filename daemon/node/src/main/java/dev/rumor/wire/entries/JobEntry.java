@@ -27,9 +27,11 @@ public record JobEntry(
         String directory,
         List<String> prefixes,
         Optional<List<String>> signers,
-        Optional<Pacing> pacing) {
+        Optional<Pacing> pacing,
+        Lifespan lifespan)
+        implements ProgramEntry<JobEntry> {
 
-    private static final FieldLimits LIMITS = new FieldLimits(JobValue.getDescriptor())
+    private static final FieldLimits LIMITS = Lifespan.addLimits(new FieldLimits(JobValue.getDescriptor()))
             .with(JobValue.getDescriptor(), JobValue.PREFIXES_FIELD_NUMBER, JobReport.MAX_ITEMS)
             .with(JobValue.getDescriptor(), JobValue.SIGNERS_FIELD_NUMBER, JobReport.MAX_ITEMS);
 
@@ -51,8 +53,18 @@ public record JobEntry(
         return prefixes.stream().allMatch(each -> ManifestKey.matches(each) || rights.allows(Rights.Action.GET, each));
     }
 
+    @Override
+    public JobEntry with(Lifespan other) {
+        return new JobEntry(name, client, file, directory, prefixes, signers, pacing, other);
+    }
+
     public byte[] encode() {
+        return toProtobuf().toByteArray();
+    }
+
+    JobValue toProtobuf() {
         JobValue.Builder value = JobValue.newBuilder();
+        lifespan.toProtobuf().ifPresent(value::setLifespan);
         pacing.map(JobMessages::toProtobuf).ifPresent(value::setPacing);
         return value.setName(name)
                 .setClient(client)
@@ -61,25 +73,28 @@ public record JobEntry(
                 .addAllPrefixes(prefixes)
                 .addAllSigners(signers.orElse(List.of()))
                 .setSignersKnown(signers.isPresent())
-                .build()
-                .toByteArray();
+                .build();
     }
 
     /// Empty if the bytes are invalid.
     public static Optional<JobEntry> decode(byte[] bytes) {
         try {
-            JobValue value =
-                    ProtobufCodec.parse(ByteBuffer.wrap(bytes), JobValue.parser(), LIMITS, JobValue.getDescriptor());
-            return Optional.of(new JobEntry(
-                    value.getName(),
-                    value.getClient(),
-                    value.getFile(),
-                    value.getDirectory(),
-                    List.copyOf(value.getPrefixesList()),
-                    value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty(),
-                    JobMapper.validPacing(value.getPacing())));
+            return Optional.of(of(
+                    ProtobufCodec.parse(ByteBuffer.wrap(bytes), JobValue.parser(), LIMITS, JobValue.getDescriptor())));
         } catch (MalformedException invalid) {
             return Optional.empty();
         }
+    }
+
+    static JobEntry of(JobValue value) {
+        return new JobEntry(
+                value.getName(),
+                value.getClient(),
+                value.getFile(),
+                value.getDirectory(),
+                List.copyOf(value.getPrefixesList()),
+                value.getSignersKnown() ? Optional.of(List.copyOf(value.getSignersList())) : Optional.empty(),
+                JobMapper.validPacing(value.getPacing()),
+                Lifespan.of(value.getLifespan()));
     }
 }

@@ -9,14 +9,12 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.OriginCodec;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /// The file of a consumer; see `ConsumerFile` in consumers.proto.
@@ -27,7 +25,8 @@ public record SavedConsumer(
         SavedProgress progress,
         Optional<ConsumerStatus.LastFailure> lastFailure,
         long stoppedMillis,
-        long ignoresBeforeMillis) {
+        long ignoresBeforeMillis,
+        SavedProcess process) {
 
     public byte[] encode() {
         ConsumerFile.Builder file = ConsumerFile.newBuilder()
@@ -38,7 +37,8 @@ public record SavedConsumer(
                 .putAllForgotten(encode(progress.forgotten()))
                 .putAllMissing(encode(progress.missing()))
                 .setStoppedMs(stoppedMillis)
-                .setIgnoresBeforeMs(ignoresBeforeMillis);
+                .setIgnoresBeforeMs(ignoresBeforeMillis)
+                .setProcess(process.toProtobuf());
         progress.unhandled()
                 .forEach(each -> file.addUnhandledBuilder()
                         .setOrigin(each.origin().toString())
@@ -47,11 +47,7 @@ public record SavedConsumer(
                         .setState(each.state().label())
                         .setReason(each.reason()));
         lastFailure.map(ConsumerMapper::toProtobuf).ifPresent(file::setLastFailure);
-        byte[] message = file.build().toByteArray();
-        return ByteBuffer.allocate(message.length + Integer.BYTES)
-                .put(message)
-                .putInt(checksum(message, message.length))
-                .array();
+        return ChecksumFrame.wrap(file.build());
     }
 
     private static Map<String, Long> encode(Map<Origin, Long> numbers) {
@@ -60,19 +56,9 @@ public record SavedConsumer(
         return encoded;
     }
 
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C sum = new CRC32C();
-        sum.update(bytes, 0, length);
-        return (int) sum.getValue();
-    }
-
     /// @throws IOException if the file is damaged
     public static SavedConsumer decode(byte[] bytes) throws IOException {
-        int length = bytes.length - Integer.BYTES;
-        if (length <= 0 || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
-            throw new IOException("checksum mismatch");
-        }
-        ConsumerFile file = ConsumerFile.parseFrom(ByteBuffer.wrap(bytes, 0, length));
+        ConsumerFile file = ConsumerFile.parseFrom(ChecksumFrame.unwrap(bytes));
         try {
             return new SavedConsumer(
                     ConsumerOptions.checkName(file.getName()),
@@ -82,7 +68,8 @@ public record SavedConsumer(
                             ? Optional.of(ConsumerMessages.fromProtobuf(file.getLastFailure()))
                             : Optional.empty(),
                     file.getStoppedMs(),
-                    file.getIgnoresBeforeMs());
+                    file.getIgnoresBeforeMs(),
+                    SavedProcess.of(file.getProcess()));
         } catch (MalformedException | IllegalArgumentException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }

@@ -1,5 +1,6 @@
 package dev.rumor.wire.questions;
 
+import com.google.protobuf.MessageLite;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
@@ -7,15 +8,17 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.peer.v2.ConsumersQuery;
+import dev.rumor.proto.peer.v2.DismissQuery;
 import dev.rumor.proto.peer.v2.HandlingAnswer;
 import dev.rumor.proto.peer.v2.HandlingQuery;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.OriginCodec;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// Converts the questions about consumers in questions.proto, and their answers. Invalid content has an empty result.
@@ -24,34 +27,49 @@ public final class ConsumerCodec {
 
     public static final int MAX_HOSTS = 64;
     private static final int MAX_REMOVALS = 65_536;
+    private static final int MAX_CONSUMERS = ConsumerOptions.MAX_PER_DAEMON + ConsumerOptions.MAX_TEMPORARY;
+
+    /// With texts of this length, all consumers fit into one answer.
+    private static final int SHORT_CHARACTERS = 20;
 
     private static final FieldLimits LIMITS = new FieldLimits(HandlingQuery.getDescriptor())
             .with(HandlingQuery.getDescriptor(), HandlingQuery.HOSTS_FIELD_NUMBER, MAX_HOSTS)
-            .with(HandlingAnswer.getDescriptor(), HandlingAnswer.RESULTS_FIELD_NUMBER, ConsumerOptions.MAX_PER_DAEMON)
+            .with(HandlingAnswer.getDescriptor(), HandlingAnswer.RESULTS_FIELD_NUMBER, MAX_CONSUMERS)
             .with(ConsumersQuery.getDescriptor(), ConsumersQuery.REMOVE_FIELD_NUMBER, MAX_REMOVALS)
-            .with(ConsumersReply.getDescriptor(), ConsumersReply.CONSUMERS_FIELD_NUMBER, ConsumerOptions.MAX_PER_DAEMON)
+            .with(ConsumersReply.getDescriptor(), ConsumersReply.CONSUMERS_FIELD_NUMBER, MAX_CONSUMERS)
             .with(ConsumersReply.Status.getDescriptor(), ConsumersReply.Status.TOPICS_FIELD_NUMBER, 1);
 
     /// A broadcast, and whether the client may see the replies to it.
-    public record Subject(Origin origin, long number, String topic, int checksum, boolean withReplies) {
-
-        public static int checksum(byte[] payload) {
-            CRC32C sum = new CRC32C();
-            sum.update(payload);
-            return (int) sum.getValue();
-        }
-    }
+    public record Subject(Origin origin, long number, String topic, int checksum, boolean withReplies) {}
 
     public record Inquiry(Subject subject, List<String> hosts, int holdMillis) {}
 
+    /// The result of a consumer or of a job.
+    ///
     /// @param id see [dev.rumor.wire.entries.ConsumerEntry]
+    /// @param beganLater see `HandlingAnswer` in questions.proto
     public record Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
+
+        public static Result of(long id, ConsumerResult.State state, String description) {
+            return new Result(id, state, description, "", false);
+        }
+
+        /// For a temporary consumer or job whose processes have ended, or have begun after the record.
+        public static Result ended(long id) {
+            return new Result(id, ConsumerResult.State.HANDLED, "ended", "", true);
+        }
 
         /// Whether another question would get the same answer.
         public boolean isSettled() {
             return state.isFinal() || state == ConsumerResult.State.UNKNOWN;
         }
     }
+
+    /// @param entriesHash see [dev.rumor.host.keys.MemberEntries#hash]; empty for a member of release 0.6
+    public record Results(List<Result> all, OptionalLong entriesHash) {}
+
+    /// @param client empty for an admin
+    public record Dismissal(String host, String name, Optional<String> client) {}
 
     public record Listing(String host, List<Long> removals) {
 
@@ -91,30 +109,44 @@ public final class ConsumerCodec {
         });
     }
 
-    public static byte[] encodeResults(List<Result> results) {
-        HandlingAnswer.Builder answer = HandlingAnswer.newBuilder();
+    public static byte[] encodeResults(List<Result> results, long entriesHash) {
+        HandlingAnswer.Builder answer = HandlingAnswer.newBuilder().setEntriesHash(entriesHash);
         results.forEach(each -> answer.addResultsBuilder()
                 .setId(each.id())
                 .setState(each.state().label())
                 .setDescription(each.description())
                 .setReply(each.reply())
                 .setBeganLater(each.beganLater()));
+        if (isTooLarge(answer)) {
+            answer.getResultsBuilderList()
+                    .forEach(each -> each.clearReply().setDescription(shorten(each.getDescription())));
+        }
         return answer.build().toByteArray();
     }
 
-    public static Optional<List<Result>> decodeResults(byte[] content) {
+    private static boolean isTooLarge(MessageLite.Builder answer) {
+        return answer.build().getSerializedSize() > Message.QueryAnswer.MAX_BYTES;
+    }
+
+    private static String shorten(String text) {
+        return MalformedException.printable(text, SHORT_CHARACTERS);
+    }
+
+    public static Optional<Results> decodeResults(byte[] content) {
         return ContentParser.parse(
                 content,
                 LIMITS,
                 HandlingAnswer.getDefaultInstance(),
-                answer -> answer.getResultsList().stream()
-                        .map(each -> new Result(
-                                each.getId(),
-                                ConsumerMessages.resultState(each.getState()),
-                                each.getDescription(),
-                                each.getReply(),
-                                each.getBeganLater()))
-                        .toList());
+                answer -> new Results(
+                        answer.getResultsList().stream()
+                                .map(each -> new Result(
+                                        each.getId(),
+                                        ConsumerMessages.resultState(each.getState()),
+                                        each.getDescription(),
+                                        each.getReply(),
+                                        each.getBeganLater()))
+                                .toList(),
+                        answer.hasEntriesHash() ? OptionalLong.of(answer.getEntriesHash()) : OptionalLong.empty()));
     }
 
     public static byte[] encode(Listing listing) {
@@ -136,11 +168,33 @@ public final class ConsumerCodec {
     public static byte[] encodeStatuses(List<ConsumerStatus> consumers) {
         ConsumersReply.Builder reply = ConsumerMapper.statusesToProtobuf(consumers).toBuilder();
         reply.getConsumersBuilderList().forEach(ConsumersReply.Status.Builder::clearTopics);
+        if (isTooLarge(reply)) {
+            reply.getConsumersBuilderList()
+                    .forEach(each -> each.clearLastFailure().setDescription(shorten(each.getDescription())));
+        }
         return reply.build().toByteArray();
     }
 
     public static Optional<List<ConsumerStatus>> decodeStatuses(byte[] content) {
         return ContentParser.parse(
                 content, LIMITS, ConsumersReply.getDefaultInstance(), ConsumerMessages::fromProtobuf);
+    }
+
+    public static byte[] encode(Dismissal dismissal) {
+        DismissQuery.Builder query =
+                DismissQuery.newBuilder().setHost(dismissal.host()).setName(dismissal.name());
+        dismissal.client().ifPresent(query::setClient);
+        return query.build().toByteArray();
+    }
+
+    public static Optional<Dismissal> decodeDismissal(byte[] content) {
+        return ContentParser.parse(
+                content,
+                LIMITS,
+                DismissQuery.getDefaultInstance(),
+                query -> new Dismissal(
+                        query.getHost(),
+                        query.getName(),
+                        query.hasClient() ? Optional.of(query.getClient()) : Optional.empty()));
     }
 }

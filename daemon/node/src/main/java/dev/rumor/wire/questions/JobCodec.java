@@ -1,5 +1,6 @@
 package dev.rumor.wire.questions;
 
+import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.protocol.JobMapper;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,8 +79,8 @@ public final class JobCodec {
     }
 
     /// @param answers by the id of the job
-    public static byte[] encodeAnswers(Map<Long, Answer> answers) {
-        JobsReply.Builder reply = toProtobuf(answers);
+    public static byte[] encodeAnswers(Map<Long, Answer> answers, long entriesHash) {
+        JobsReply.Builder reply = toProtobuf(answers).setEntriesHash(entriesHash);
         if (reply.build().getSerializedSize() > Message.QueryAnswer.MAX_BYTES) {
             reply.getJobsBuilderList().forEach(JobCodec::shorten);
         }
@@ -112,5 +114,21 @@ public final class JobCodec {
                             new Answer(each.getState(), each.getDescription(), JobMessages.installed(each))));
             return answers;
         });
+    }
+
+    /// For the answer to an inquiry about records.
+    public static Optional<ConsumerCodec.Results> decodeResults(byte[] content) {
+        return ContentParser.parse(
+                content,
+                LIMITS,
+                JobsReply.getDefaultInstance(),
+                reply -> new ConsumerCodec.Results(
+                        reply.getJobsList().stream()
+                                .map(each -> ConsumerCodec.Result.of(
+                                        each.getId(),
+                                        ConsumerMessages.resultState(each.getState()),
+                                        each.getDescription()))
+                                .toList(),
+                        reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
     }
 }

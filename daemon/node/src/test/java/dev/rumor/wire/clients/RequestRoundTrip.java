@@ -56,8 +56,13 @@ public final class RequestRoundTrip {
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
             case Request.Read read -> request.setRead(read(read));
             case Request.Consume consume ->
-                request.setRead(ClientSide.encode(consume.options(), consume.connection())
+                request.setRead(ClientSide.encode(
+                                consume.options(),
+                                consume.connection().process(),
+                                consume.connection().number(),
+                                consume.connection().resumes())
                         .setCursorSuffixes(true));
+            case Request.Signal signal -> request.getConsumerSignalBuilder().setTakenBytes(signal.takenBytes());
             case Request.Handled handled ->
                 request.getBroadcastBuilder()
                         .setHandledWithinMs((int) handled.within().toMillis())
@@ -122,9 +127,10 @@ public final class RequestRoundTrip {
                 request.setSchema(ClientSide.schemaRequest(message, wait).setSet(ClientSide.encode(rule)));
             case KeyOperations.SchemaChange<?>(String pattern, String message, Wait wait) ->
                 request.setSchema(ClientSide.schemaRequest(message, wait).setDelete(pattern));
+
             case ConsumerOperations.Acks acks ->
-                request.setAcknowledge(
-                        ClientSide.encode(acks.consumer(), acks.connection(), acks.batch(), acks.awaitsSave()));
+                request.setAcknowledge(ClientSide.encode(
+                        acks.consumer(), acks.process(), acks.connection(), acks.batch(), acks.awaitsSave()));
             case RestartRequest step -> request.setRestart(ClientSide.encode(step));
             case JobFiles files -> request.setRetainJobs(ClientSide.encode(files));
             case RolloutCall call -> request.setRollout(ClientSide.encode(call));

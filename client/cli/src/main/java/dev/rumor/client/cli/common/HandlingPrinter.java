@@ -2,7 +2,9 @@ package dev.rumor.client.cli.common;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
+import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.TerminalText;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,11 +14,36 @@ public final class HandlingPrinter {
 
     private HandlingPrinter() {}
 
+    /// Prints the result of a wait for a stored record.
+    public static ExitCode report(Handling handling, boolean json, Stdio stdio) {
+        try {
+            if (json) {
+                stdio.out().println(ConsumerJson.handling(handling));
+            } else if (!handling.consumers().isEmpty()) {
+                print(handling.consumers(), stdio.out());
+            }
+            stdio.out().flush();
+        } catch (Output.PipeClosedException closed) {
+            // `head` must not turn a record that is not handled into a success.
+        }
+        if (handling.consumers().isEmpty()) {
+            stdio.printError("not handled: no consumer reads this topic; the record is stored");
+        }
+        return handling.isHandled() ? ExitCode.DONE : ExitCode.TIMED_OUT;
+    }
+
     public static void print(List<ConsumerResult> results, Output out) {
         out.println("handled on " + Quantity.number(Handling.handledHosts(results)) + " of "
-                + Quantity.number(Handling.hosts(results)) + " hosts");
+                + Quantity.number(Handling.hosts(results))
+                + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts"));
         Table unhandled = new Table();
-        Handling.unhandled(results).forEach(each -> unhandled.row("", each.host(), each.name(), each.description()));
+        for (ConsumerResult each : Handling.unhandled(results)) {
+            if (each.host().isEmpty()) {
+                out.println("  " + TerminalText.escape(each.description()));
+            } else {
+                unhandled.row("", each.host(), each.name(), each.description());
+            }
+        }
         unhandled.print(out);
         if (results.stream().anyMatch(each -> each.reply().isPresent())) {
             out.println("replies:");

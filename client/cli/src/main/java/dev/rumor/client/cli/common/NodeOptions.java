@@ -114,7 +114,7 @@ public final class NodeOptions {
         return failure.getCause() instanceof ConnectException;
     }
 
-    private RumorClient connectOnce(ClientIdentity identity) {
+    RumorClient connectOnce(ClientIdentity identity) {
         List<Address> addresses = addresses();
         ConnectOptions options = options();
         for (Address each : addresses.subList(0, addresses.size() - 1)) {

@@ -67,12 +67,15 @@ public final class WaitOptions {
         return command.option(
                         OptionSpec.builder("--wait")
                                 .paramLabel(HANDLED)
-                                .description("Wait until all jobs that use the keys have applied them. Otherwise, exit "
-                                        + "with code 4."),
+                                .description((handlers == Handlers.CONSUMERS
+                                                ? "Wait until all consumers or jobs have handled the record."
+                                                : "Wait until all jobs that use the keys have applied them.")
+                                        + " Otherwise, exit with code 4."),
                         WaitOptions::requireHandled,
                         value -> quorum = value)
                 .option(
-                        within("Time limit of --wait: 1ms to 24h. Default: 1m, and longer while jobs take turns."),
+                        within("Time limit of --wait: 1ms to 24h. Default: "
+                                + (handlers == Handlers.CONSUMERS ? "5s." : "1m, and longer while jobs take turns.")),
                         Quantity::parseTimeout,
                         value -> within = value);
     }

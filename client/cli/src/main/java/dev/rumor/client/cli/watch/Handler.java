@@ -49,7 +49,10 @@ public record Handler(
     /// Returns the reason to skip a record or a gap. The lost records of a gap have no known age.
     Optional<String> reasonToSkip(ReadEvent event, Instant now) {
         String member = firstId(event).node();
-        if (!origins.isEmpty() && origins.stream().noneMatch(each -> matches(each, member))) {
+        // A gap with this tag can hide records of any member.
+        boolean isOfAnyMember =
+                event instanceof ReadEvent.Gap && firstId(event).origin().endsWith("~000000");
+        if (!isOfAnyMember && !origins.isEmpty() && origins.stream().noneMatch(each -> matches(each, member))) {
             return Optional.of("the origin " + member + " is not accepted");
         } else if (event instanceof ReadEvent.Received received) {
             Duration age = Duration.between(received.record().time(), now);

@@ -8,6 +8,7 @@ import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.Hangup;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.DirectoryKeys;
 import dev.rumor.client.text.UserText;
@@ -62,6 +63,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private boolean once;
     private boolean beforeStart;
     private boolean dryRun;
+    private boolean isTemporary;
     private boolean withholdsSecrets;
 
     public ApplyCommand(Stdio stdio) {
@@ -73,6 +75,10 @@ public final class ApplyCommand implements Callable<Integer> {
                         "For programs that have not started: install and check the files without reload and confirm, "
                                 + "and exit. If that fails, keep the previous files, or wait for the first ones.",
                         on -> beforeStart = on)
+                .flag(
+                        "--temporary",
+                        "For a sidecar: end the jobs and handlers with this process. Many processes can then use their names at once.",
+                        on -> isTemporary = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
                 .flag(
                         "--withhold-secrets",
@@ -137,6 +143,8 @@ public final class ApplyCommand implements Callable<Integer> {
             throw usage("--withhold-secrets needs --dry-run");
         } else if (beforeStart && (once || dryRun)) {
             throw usage("--before-start cannot be combined with --once or --dry-run");
+        } else if (isTemporary && (once || dryRun || beforeStart)) {
+            throw usage("--temporary cannot be combined with --once, --before-start or --dry-run");
         } else if (!dryRun && node.namesSeveral()) {
             throw usage("a job has the name and the tags of its daemon, so name only one node");
         }
@@ -147,7 +155,7 @@ public final class ApplyCommand implements Callable<Integer> {
         if (list.jobs().isEmpty() && list.handlers().isEmpty()) {
             stdio.printError(path + " contains no valid job; add a *.toml");
         }
-        try (RunningJobs jobs = new RunningJobs(path, list, node, stdio::printError)) {
+        try (RunningJobs jobs = new RunningJobs(path, list, Sidecar.create(node, isTemporary), stdio::printError)) {
             Runtime.getRuntime().addShutdownHook(new Thread(jobs::close, "rumor-stop-jobs"));
             jobs.follow(hangups);
         }

@@ -1,10 +1,13 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.ClientProcess;
+import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.RecordHandler;
 import java.time.Clock;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
 
 /// Runs one handler of broadcasts on a thread of its own, and starts it again after each error.
 @NullMarked
@@ -23,6 +27,7 @@ final class HandlerThread {
     final HandlerJob job;
 
     private final NodeOptions node;
+    private final ClientProcess process;
     private final Consumer<String> log;
     private final Thread thread;
     private final Semaphore reloads = new Semaphore(0);
@@ -31,9 +36,10 @@ final class HandlerThread {
 
     /// @param predecessor the stopped version of the handler, whose command must end first
     HandlerThread(
-            String name, HandlerJob job, @Nullable HandlerThread predecessor, NodeOptions node, Consumer<String> log) {
+            String name, HandlerJob job, @Nullable HandlerThread predecessor, Sidecar sidecar, Consumer<String> log) {
         this.job = job;
-        this.node = node;
+        this.node = sidecar.node();
+        this.process = sidecar.process();
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
         thread = new Thread(() -> repeat(new ProblemReport(name, Optional.empty(), node), earlier), "rumor-handler");
@@ -68,22 +74,35 @@ final class HandlerThread {
                 handler.run(consumer, 0);
             }
         } catch (RuntimeException | OutOfMemoryError e) {
-            // Two processes would take the consumer from each other in turns, and a removal would have no effect.
             boolean isEnded = e instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED;
-            String problem = StepFailure.describe(e) + (isEnded ? "; the handler waits for SIGHUP" : "; trying again");
+            String problem = StepFailure.describe(e)
+                    + (isEnded ? "; the handler waits until the consumer is stopped, or for SIGHUP" : "; trying again");
             if (!isStopped() && report.set("cannot run: " + problem)) {
                 log.accept(problem);
             }
             reloads.drainPermits();
-            if (!isStopped()) {
-                reloads.tryAcquire(isEnded ? Long.MAX_VALUE : RESTART_MILLIS, TimeUnit.MILLISECONDS);
+            boolean waits = true;
+            while (waits && !isStopped()) {
+                waits = !reloads.tryAcquire(RESTART_MILLIS, TimeUnit.MILLISECONDS) && isEnded && !isFree();
             }
+        }
+    }
+
+    /// Whether the consumer exists, and no process runs it. Two processes would otherwise take it from each other in
+    /// turns, and a removal would have no effect.
+    private boolean isFree() {
+        try (RumorClient client = node.connect()) {
+            return client.consumers("").stream()
+                    .anyMatch(each ->
+                            each.name().equals(job.consumer().name()) && each.state() == ConsumerStatus.State.STOPPED);
+        } catch (RumorException | ParameterException unreachable) {
+            return false;
         }
     }
 
     private RecordConsumer connect() {
         try (RumorClient client = node.connect()) {
-            return client.consume(job.consumer(), log);
+            return client.consume(process.isTemporary() ? job.consumer().temporary() : job.consumer(), process, log);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.watch.KeyState;
@@ -69,7 +70,7 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
     /// The jobs that the daemon must remember. A wrong file stands for any job, because its previous version continues.
     ///
     /// @param path as in [#read]
-    JobFiles describe(Path path) {
+    JobFiles describe(Path path, ClientProcess process) {
         boolean isDirectory = Files.isDirectory(path);
         String root = isDirectory ? path.toAbsolutePath().normalize().toString() : identify(path);
         return new JobFiles(
@@ -79,7 +80,8 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
                                 isDirectory ? root + "/" + name + ".toml" : root,
                                 Optional.ofNullable(jobs.get(name)).map(JobList::directoryOf),
                                 handlers.containsKey(name)))
-                        .toList());
+                        .toList(),
+                process);
     }
 
     /// The path under which the daemon knows a job file. It follows from the name of the job.

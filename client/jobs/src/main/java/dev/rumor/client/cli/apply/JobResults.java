@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.cli.watch.CommandGate;
@@ -36,7 +37,7 @@ final class JobResults {
         daemon.accept(description);
     }
 
-    static JobReport describe(Job job, List<String> prefixes) {
+    static JobReport describe(Job job, List<String> prefixes, ClientProcess process) {
         Job.Sources sources = job.sources();
         return new JobReport(
                 JobList.identify(sources.file()),
@@ -45,7 +46,8 @@ final class JobResults {
                 sources.signers(),
                 JobReport.Result.NONE,
                 job.pacing(),
-                JobReport.Activity.IDLE);
+                JobReport.Activity.IDLE,
+                process);
     }
 
     synchronized void setActivity(JobReport.Activity current) {

@@ -23,6 +23,9 @@ final class JobRetention implements AutoCloseable {
     /// another program with the same path.
     private static final int MAX_ANSWERS = 150;
 
+    /// At a boot, the volume with the files can be mounted after the start.
+    private static final long MOUNT_MILLIS = 30_000;
+
     private final NodeOptions node;
     private @Nullable JobFiles current;
     private @Nullable Thread thread;
@@ -33,9 +36,10 @@ final class JobRetention implements AutoCloseable {
 
     synchronized void set(JobFiles files) {
         if (!files.equals(current) && files.definitions().size() <= JobFiles.MAX_DEFINITIONS) {
+            long delay = thread == null && files.definitions().isEmpty() ? MOUNT_MILLIS : 0;
             close();
             current = files;
-            thread = new Thread(() -> repeat(files), "rumor-job-retention");
+            thread = new Thread(() -> repeat(files, delay), "rumor-job-retention");
             thread.setDaemon(true);
             thread.start();
         }
@@ -46,7 +50,8 @@ final class JobRetention implements AutoCloseable {
         current = null;
     }
 
-    private void repeat(JobFiles files) {
+    private void repeat(JobFiles files, long delayMillis) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
         for (int answers = 0; answers < MAX_ANSWERS && !Thread.currentThread().isInterrupted(); ) {
             try (RumorClient client = node.connect()) {
                 if (client.retainJobs(files)) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
@@ -126,10 +127,10 @@ final class JobRun implements AutoCloseable {
     /// Applies each change, and returns when the job needs a new run.
     ///
     /// @param started runs when the job has all its connections
-    void follow(Runnable started) throws InterruptedException {
+    void follow(ClientProcess process, Runnable started) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
-        JobResults results = new JobResults(JobResults.describe(job, layers.watched()), reporter::describeJob);
+        JobResults results = new JobResults(JobResults.describe(job, layers.watched(), process), reporter::describeJob);
         try (reporter;
                 Reloads reloads = paced(results::setActivity).orElseGet(() -> new ReportedReloads(results, reporter));
                 KeyWatch watch = reporter.openJob(

@@ -1,7 +1,9 @@
 package dev.rumor.client.cli.apply;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,7 @@ final class JobThread {
 
     final Job job;
     private final NodeOptions node;
+    private final ClientProcess process;
     private final ProgramLocks locks;
     private final Consumer<String> log;
     private final Thread thread;
@@ -23,9 +26,10 @@ final class JobThread {
     private volatile boolean isStopped;
 
     /// @param predecessor the stopped version of the job, which must release the directory first
-    JobThread(Job job, @Nullable JobThread predecessor, NodeOptions node, ProgramLocks locks, Consumer<String> log) {
+    JobThread(Job job, @Nullable JobThread predecessor, Sidecar sidecar, ProgramLocks locks, Consumer<String> log) {
         this.job = job;
-        this.node = node;
+        this.node = sidecar.node();
+        this.process = sidecar.process();
         this.locks = locks;
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
@@ -36,7 +40,7 @@ final class JobThread {
 
     private void repeat(Optional<Thread> predecessor) {
         ProblemReport report =
-                new ProblemReport(job.name(), Optional.of(JobResults.describe(job, fixedPrefixes())), node);
+                new ProblemReport(job.name(), Optional.of(JobResults.describe(job, fixedPrefixes(), process)), node);
         try {
             if (predecessor.isPresent()) {
                 predecessor.get().join();
@@ -62,7 +66,7 @@ final class JobThread {
         try (JobRun opened = new JobRun(job, node, locks, log)) {
             run = Optional.of(opened);
             if (!isStopped) {
-                opened.follow(() -> report.set(""));
+                opened.follow(process, () -> report.set(""));
             }
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             if (!isStopped && report.set("cannot run: " + StepFailure.describe(e))) {

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli.apply;
 
-import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RunningHandlers {
 
-    private final NodeOptions node;
+    private final Sidecar sidecar;
     private final Consumer<String> log;
     private final Map<String, HandlerThread> threads = new TreeMap<>();
 
-    RunningHandlers(NodeOptions node, Consumer<String> log) {
-        this.node = node;
+    RunningHandlers(Sidecar sidecar, Consumer<String> log) {
+        this.sidecar = sidecar;
         this.log = log;
     }
 
@@ -33,7 +33,7 @@ final class RunningHandlers {
                 .forEach((name, job) -> threads.computeIfAbsent(
                         name,
                         any -> new HandlerThread(
-                                name, job, before.get(name), node, text -> log.accept(name + ": " + text))));
+                                name, job, before.get(name), sidecar, text -> log.accept(name + ": " + text))));
     }
 
     synchronized boolean contains(String name) {

@@ -4,6 +4,7 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.FilePaths;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class RunningJobs implements AutoCloseable {
     static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
 
     private final Path path;
+    private final Sidecar sidecar;
     private final NodeOptions node;
     private final Consumer<String> log;
     private final ProgramLocks locks = new ProgramLocks();
@@ -43,11 +45,12 @@ final class RunningJobs implements AutoCloseable {
     /// The last answer of the daemon, so that a refused job remains refused while the daemon restarts.
     private Optional<LocalHost> lastHost = Optional.empty();
 
-    RunningJobs(Path path, JobList list, NodeOptions node, Consumer<String> log) {
+    RunningJobs(Path path, JobList list, Sidecar sidecar, Consumer<String> log) {
         this.path = path;
-        this.node = node;
+        this.sidecar = sidecar;
+        this.node = sidecar.node();
         this.log = log;
-        handlers = new RunningHandlers(node, log);
+        handlers = new RunningHandlers(sidecar, log);
         retention = new JobRetention(node);
         settled = new SettledJobs(list);
         update(list);
@@ -160,9 +163,9 @@ final class RunningJobs implements AutoCloseable {
         });
         list.jobs()
                 .forEach((name, job) -> threads.computeIfAbsent(
-                        name, any -> new JobThread(job, before.get(name), node, locks, logOf(job, log))));
+                        name, any -> new JobThread(job, before.get(name), sidecar, locks, logOf(job, log))));
         handlers.update(list);
-        retention.set(list.describe(path));
+        retention.set(list.describe(path, sidecar.process()));
         return unchanged;
     }
 
@@ -201,6 +204,7 @@ final class RunningJobs implements AutoCloseable {
         isClosed = true;
         report(Map.of());
         retention.close();
+        sidecar.end();
         try {
             for (Thread stopper : Stream.concat(
                             threads.values().stream().map(JobThread::stop), handlers.stop().stream())

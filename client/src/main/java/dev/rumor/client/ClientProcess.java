@@ -1,0 +1,39 @@
+package dev.rumor.client;
+
+import dev.rumor.proto.client.v2.ProcessSpec;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.NullMarked;
+
+/// The process that runs a consumer or a job; see `ProcessSpec` in client.proto.
+///
+/// This class is internal, and can change in any release.
+///
+/// @param id 0 for a client of an earlier release
+/// @param place empty unless the process is a sidecar
+@NullMarked
+public record ClientProcess(long id, String place, boolean isTemporary) {
+
+    public static final ClientProcess UNKNOWN = new ClientProcess(0, "", false);
+
+    private static final int MAX_PLACE_CHARACTERS = 255;
+
+    public ClientProcess {
+        place = place.substring(0, Math.min(place.length(), MAX_PLACE_CHARACTERS));
+    }
+
+    public static ClientProcess create(String place, boolean isTemporary) {
+        return new ClientProcess(ThreadLocalRandom.current().nextLong() | 1, place, isTemporary);
+    }
+
+    public static ClientProcess fromProtobuf(ProcessSpec process) {
+        return new ClientProcess(process.getId(), process.getPlace(), process.getTemporary());
+    }
+
+    ProcessSpec toProtobuf() {
+        return ProcessSpec.newBuilder()
+                .setId(id)
+                .setPlace(place)
+                .setTemporary(isTemporary)
+                .build();
+    }
+}

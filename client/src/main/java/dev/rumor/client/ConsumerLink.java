@@ -1,0 +1,236 @@
+package dev.rumor.client;
+
+import dev.rumor.client.wire.ContactChanges;
+import dev.rumor.client.wire.CursorTracker;
+import dev.rumor.client.wire.RequestLimits;
+import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.ReadReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// One connection of a [RemoteConsumer]. One thread receives its replies, and the application takes their records. So
+/// the reply to an acknowledgement does not wait for a program that does not read.
+@NullMarked
+final class ConsumerLink implements AutoCloseable {
+
+    /// The read has the id 1.
+    private static final long ACKNOWLEDGE_ID = 2;
+
+    private static final long SIGNAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    final Acknowledger acknowledger;
+
+    private final Connection connection;
+    private final ContactChanges contact;
+    private final CursorTracker position;
+
+    /// A daemon of release 0.6 answers no request during a read, so it needs a second connection.
+    private final @Nullable PendingRequests secondConnection;
+
+    private Iterator<ReadEvent> events = Collections.emptyIterator();
+    private CompletableFuture<ClientReply> acknowledged = new CompletableFuture<>();
+    private volatile @Nullable RumorException failure;
+
+    private long receivedBytes;
+    private long takenBytes;
+    private long signalledBytes;
+    private long signalNanos = System.nanoTime();
+
+    /// Waits for the first reply.
+    ///
+    /// @param resumes whether an earlier link has read this consumer
+    ConsumerLink(
+            Connection connection,
+            ConsumerOptions options,
+            ClientProcess process,
+            boolean resumes,
+            ConnectOptions connect,
+            ContactChanges contact) {
+        this.connection = connection;
+        this.contact = contact;
+        this.position = new CursorTracker(options.from());
+        connection.requireRelease06("consumers");
+        connection.requireSupport(process);
+
+        long number = ThreadLocalRandom.current().nextLong() | 1;
+        connection.start(ClientRequest.newBuilder()
+                .setRead(ConsumerMessages.toProtobuf(options, process, number, resumes)
+                        .setCursorSuffixes(true)));
+        ClientReply first = connection.next(ClientReply.AnsweredCase.READ, true, reply -> reply);
+        receivedBytes = first.getSerializedSize();
+        load(first);
+
+        secondConnection = connection.isBeforeRelease07() ? openSecond(connection, connect) : null;
+        long owner = process.isTemporary() ? process.id() : 0;
+        acknowledger = new Acknowledger(
+                (batch, awaitsSave) ->
+                        acknowledge(ConsumerMessages.toProtobuf(options.name(), owner, number, batch, awaitsSave)),
+                RumorClient.CALLBACKS,
+                connection::close);
+    }
+
+    private static PendingRequests openSecond(Connection first, ConnectOptions connect) {
+        try {
+            return new PendingRequests(Connection.open(first.address(), connect, ClientIdentity.UNNAMED)).start();
+        } catch (RumorException failed) {
+            first.close();
+            throw failed;
+        }
+    }
+
+    // --- sending
+
+    /// One acknowledgement is unanswered at a time.
+    private CompletableFuture<Boolean> acknowledge(ClientRequest.Builder request) {
+        CompletableFuture<ClientReply> reply;
+        if (secondConnection != null) {
+            reply = secondConnection.send(request, RequestLimits.MAX_WAIT);
+        } else {
+            reply = expectAcknowledgement();
+            send(request.setId(ACKNOWLEDGE_ID));
+        }
+        return reply.thenApply(each -> Connection.checkReply(each, ClientReply.AnsweredCase.ACKNOWLEDGE)
+                .getAcknowledge()
+                .getSaved());
+    }
+
+    private synchronized CompletableFuture<ClientReply> expectAcknowledgement() {
+        RumorException known = failure;
+        acknowledged = known == null ? new CompletableFuture<>() : CompletableFuture.failedFuture(known);
+        return acknowledged;
+    }
+
+    private synchronized CompletableFuture<ClientReply> lastAcknowledgement() {
+        return acknowledged;
+    }
+
+    private void send(ClientRequest.Builder request) {
+        try {
+            connection.send(List.of(request.build()));
+        } catch (IOException lost) {
+            // The receiving thread first reads the reason that the daemon may have sent, and then gets this error.
+        }
+    }
+
+    /// A write can block, which the receiving thread must not do.
+    private synchronized void signalIfDue() {
+        boolean isDue = takenBytes - signalledBytes >= ConsumerMessages.MAX_UNTAKEN_BYTES / 4
+                || System.nanoTime() - signalNanos >= SIGNAL_NANOS;
+        if (isDue && !connection.isBeforeRelease07()) {
+            signalledBytes = takenBytes;
+            signalNanos = System.nanoTime();
+            ClientRequest.Builder signal = ClientRequest.newBuilder();
+            signal.getConsumerSignalBuilder().setTakenBytes(takenBytes);
+            RumorClient.CALLBACKS.execute(() -> send(signal));
+        }
+    }
+
+    // --- receiving
+
+    /// Receives replies until the connection fails, and returns the reason.
+    ///
+    /// @param batches gets each reply that the application has to [#load]
+    RumorException receive(Consumer<ClientReply> batches) {
+        try {
+            while (true) {
+                ClientReply reply = connection.receive(Connection.MAX_PAUSE);
+                if (reply.getId() == ACKNOWLEDGE_ID) {
+                    lastAcknowledgement().complete(reply);
+                } else {
+                    batches.accept(Connection.checkReply(reply, ClientReply.AnsweredCase.READ));
+                    awaitRoom(reply.getSerializedSize());
+                }
+                signalIfDue();
+            }
+        } catch (RumorException lost) {
+            Throwable refusal = acknowledger.failure();
+            return fail(
+                    refusal instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED
+                            ? known
+                            : lost);
+        }
+    }
+
+    /// A daemon of release 0.6 pauses only when the connection is full.
+    private synchronized void awaitRoom(int bytes) {
+        receivedBytes += bytes;
+        try {
+            while (secondConnection != null
+                    && !isBroken()
+                    && receivedBytes - takenBytes > ConsumerMessages.MAX_UNTAKEN_BYTES) {
+                wait(Connection.MAX_PAUSE.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw RumorException.failed("interrupted while waiting for a record");
+        }
+    }
+
+    private RumorException fail(RumorException reason) {
+        synchronized (this) {
+            failure = failure == null ? reason : failure;
+            notifyAll();
+        }
+        connection.close();
+        Optional.ofNullable(secondConnection).ifPresent(PendingRequests::close);
+        lastAcknowledgement().completeExceptionally(reason);
+        return reason;
+    }
+
+    // --- for the application
+
+    /// Makes the records of a reply available. Call it when [#hasEvent] is false.
+    void load(ClientReply reply) {
+        ReadReply read = reply.getRead();
+        synchronized (this) {
+            position.update(read.getCursor());
+            events = RecordMessages.steps(read).iterator();
+            takenBytes += reply.getSerializedSize();
+            notifyAll();
+        }
+        signalIfDue();
+        contact.update(
+                read.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(read.getOutOfContactMs())) : Optional.empty());
+    }
+
+    boolean hasEvent() {
+        return events.hasNext();
+    }
+
+    synchronized ReadEvent next(boolean allowsSuffix) {
+        return acknowledger.delivered(RecordReader.pass(position, events.next(), allowsSuffix));
+    }
+
+    /// The cursor before the events that the application has not acknowledged.
+    synchronized String rewind() {
+        return acknowledger.rewind(position.cursor());
+    }
+
+    boolean isBroken() {
+        return failure != null || acknowledger.failure() != null;
+    }
+
+    /// @throws RumorException if the consumer was taken over or removed
+    void throwIfEnded() {
+        for (Throwable each : new Throwable[] {failure, acknowledger.failure()}) {
+            if (each instanceof RumorException known && known.code() == ErrorCode.CONDITION_FAILED) {
+                throw known;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        fail(RumorException.failed("the consumer was closed"));
+    }
+}

@@ -1,0 +1,11 @@
+package dev.rumor.api;
+
+import dev.rumor.client.ClientProcess;
+import org.jspecify.annotations.NullMarked;
+
+/// Describes a connection of a consumer.
+///
+/// @param number random, or 0; see [Consumers#acknowledge]
+/// @param resumes whether the process has read this consumer before
+@NullMarked
+public record ConsumerConnection(ClientProcess process, long number, boolean resumes) {}

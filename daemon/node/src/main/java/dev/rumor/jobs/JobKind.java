@@ -1,0 +1,97 @@
+package dev.rumor.jobs;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.JobStatus;
+import dev.rumor.consumers.ClusterConsumers;
+import dev.rumor.consumers.ConsumerRegistry;
+import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.host.watch.KeyWatchers;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.wire.entries.JobEntry;
+import dev.rumor.wire.questions.JobCodec;
+import dev.rumor.wire.questions.JobCodec.Answer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// The states and results of the jobs of this node, in the form in which the members exchange them.
+record JobKind(
+        String self, LocalJobs local, ConsumerRegistry<JobEntry> registry, KeyWatchers watchers, Supplier<JobKeys> keys)
+        implements ClusterConsumers.Kind<JobEntry, Answer> {
+
+    /// After a removal that is not stored, this member is silent.
+    void answer(byte[] question, Consumer<byte[]> reply) {
+        JobCodec.decodeInquiry(question)
+                .filter(inquiry -> registry.entries().isLoaded() && inquiry.concerns(self))
+                .ifPresent(inquiry -> remove(inquiry.removals()).thenRun(() -> {
+                    JobKeys current = keys.get();
+                    Map<Long, Answer> answers = local.map(job -> inquiry.after()
+                            .map(after -> result(job, after, current))
+                            .orElseGet(job::status));
+                    reply.accept(
+                            JobCodec.encodeAnswers(answers, registry.entries().hash()));
+                }));
+    }
+
+    private CompletableFuture<Void> remove(List<Long> ids) {
+        registry.discard(each -> ids.contains(id(each)));
+        return ids.isEmpty() ? CompletableFuture.completedFuture(null) : local.remove(ids);
+    }
+
+    /// A job gets a cursor only with a change of its keys, so the node sends one to each job that lacks the records.
+    private Answer result(LocalJob job, Map<Origin, Long> after, JobKeys current) {
+        Answer answer = job.result(cursor -> current.contains(cursor, after));
+        boolean isFinal = ConsumerMessages.resultState(answer.state()).isFinal();
+        if (!isFinal && job.isWatching() && current.has(after)) {
+            watchers.renewCursorsOfJobs(job.entry().prefixes());
+        }
+        return answer;
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Answer>> listOwn(List<Long> removals) {
+        return remove(removals).thenApply(_ -> byName(local.map(LocalJob::status)));
+    }
+
+    private static Map<String, Answer> byName(Map<Long, Answer> byId) {
+        return byId.entrySet().stream()
+                .collect(Collectors.toMap(each -> LocalJobs.name(each.getKey()), Map.Entry::getValue));
+    }
+
+    @Override
+    public Optional<Map<String, Answer>> decodeStates(byte[] answer) {
+        return JobCodec.decodeAnswers(answer).map(JobKind::byName);
+    }
+
+    @Override
+    public byte[] encodeListing(Set<String> hosts, List<Long> removals) {
+        return JobCodec.encode(new JobCodec.Inquiry(hosts, Optional.empty(), removals));
+    }
+
+    @Override
+    public Question.Topic listingTopic() {
+        return Question.Topic.JOBS;
+    }
+
+    @Override
+    public long id(Known<JobEntry> known) {
+        return LocalJobs.id(known.name());
+    }
+
+    @Override
+    public String name(Known<JobEntry> known) {
+        return JobStatus.PREFIX + known.entry().name();
+    }
+
+    /// A job is removed only after its process has ended it, for example to continue with another directory.
+    @Override
+    public boolean reportsRemoval() {
+        return false;
+    }
+}

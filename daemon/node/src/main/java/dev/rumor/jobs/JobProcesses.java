@@ -1,0 +1,128 @@
+package dev.rumor.jobs;
+
+import dev.rumor.client.ClientProcess;
+import dev.rumor.consumers.AwaitedProcesses;
+import dev.rumor.consumers.ProcessState;
+import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedProcess;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The processes of one job. A process that has crashed or lost its daemon still counts, so that another process of the
+/// job does not hide it. Those of release 0.6 have no id, and count only while they are connected.
+final class JobProcesses {
+
+    private final Map<Long, ProcessState> processes = new LinkedHashMap<>();
+
+    /// The connected processes that have no result yet. Their program does not depend on them.
+    private final Set<Long> starting = new HashSet<>();
+
+    private final AwaitedProcesses awaited = new AwaitedProcesses();
+
+    void restore(List<SavedProcess> saved) {
+        saved.forEach(each -> processes.put(each.id(), new ProcessState(each)));
+    }
+
+    void await(Lifespan lifespan) {
+        awaited.await(lifespan);
+    }
+
+    List<SavedProcess> save() {
+        return processes.values().stream()
+                .filter(each -> !starting.contains(each.id()))
+                .map(ProcessState::save)
+                .toList();
+    }
+
+    /// With its first result, a process succeeds a missing one. That of a temporary job must have crashed at the same
+    /// place, because the others belong to other programs.
+    ///
+    /// @return whether more than its time has changed
+    boolean reported(ClientProcess process, boolean hasResult) {
+        if (process.id() == 0) {
+            return false;
+        } else if (!processes.containsKey(process.id())) {
+            starting.add(process.id());
+        }
+        ProcessState state = processes.computeIfAbsent(process.id(), _ -> new ProcessState(process));
+        boolean wasConnected = state.isConnected();
+        state.connected();
+        if (!hasResult || !starting.remove(process.id())) {
+            return !wasConnected;
+        }
+        awaited.connected(process.id());
+        missing()
+                .filter(each -> !process.isTemporary() || each.hasCrashed() && each.precedes(process))
+                .max(Comparator.comparing(each -> each.precedes(process)))
+                .ifPresent(predecessor -> processes.remove(predecessor.id()));
+        return true;
+    }
+
+    /// The last connection of this process has ended.
+    void disconnected(long id, boolean isByProgram) {
+        ProcessState state = starting.remove(id) ? processes.remove(id) : processes.get(id);
+        if (state != null) {
+            state.disconnected(isByProgram);
+        }
+    }
+
+    Optional<ProcessState> find(long id) {
+        return Optional.ofNullable(processes.get(id));
+    }
+
+    /// Whether the reports of this process count.
+    boolean isActive(long id) {
+        return id == 0 || find(id).filter(each -> !each.isEnding()).isPresent();
+    }
+
+    /// Returns whether a process has ended. A silent one of a durable job is stuck instead.
+    boolean tick(boolean isTemporary) {
+        processes.values().forEach(ProcessState::tick);
+        boolean haveEnded =
+                processes.values().removeIf(each -> each.hasEnded() && (isTemporary || !each.isConnected()));
+        starting.retainAll(processes.keySet());
+        return awaited.tick() || haveEnded;
+    }
+
+    /// The processes that may be running without a connection.
+    Stream<ProcessState> missing() {
+        return processes.values().stream().filter(each -> !each.isConnected() && each.mayRun());
+    }
+
+    boolean lacksOne() {
+        return missing().findAny().isPresent() || !awaited.isEmpty();
+    }
+
+    boolean hasCrashed() {
+        return missing().anyMatch(ProcessState::hasCrashed);
+    }
+
+    long countWorking() {
+        return processes.values().stream()
+                .filter(each -> each.isConnected() && !each.isEnding() && !starting.contains(each.id()))
+                .count();
+    }
+
+    Stream<Long> running() {
+        return Stream.concat(
+                processes.values().stream().filter(ProcessState::mayRun).map(ProcessState::id), awaited.ids());
+    }
+
+    int size() {
+        return processes.size();
+    }
+
+    boolean isEmpty() {
+        return processes.isEmpty() && awaited.isEmpty();
+    }
+
+    boolean needsTicks(boolean isTemporary) {
+        return isTemporary || !processes.values().stream().allMatch(ProcessState::isConnected);
+    }
+}
