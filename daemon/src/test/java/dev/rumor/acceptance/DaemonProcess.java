@@ -38,6 +38,9 @@ public final class DaemonProcess implements AutoCloseable {
     /// Most daemons live for seconds. The optimizing compiler would use most of their CPU time.
     private int compilerLevel = 1;
 
+    /// Null for this build.
+    private Path launcher;
+
     private Program program;
 
     /// Does not start the daemon.
@@ -70,6 +73,12 @@ public final class DaemonProcess implements AutoCloseable {
     /// For measurements: the JVM compiles the code as it does for `rumor daemon`.
     public DaemonProcess withOptimizingCompiler() {
         compilerLevel = 4;
+        return this;
+    }
+
+    /// Runs another build, such as an earlier release. Takes effect at the next start.
+    public DaemonProcess withLauncher(Path file) {
+        launcher = file;
         return this;
     }
 
@@ -129,8 +138,15 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     public DaemonProcess start() {
-        program = Program.startRumor(
-                directory, List.of("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=" + compilerLevel), options);
+        List<String> jvmOptions = List.of("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=" + compilerLevel);
+        if (launcher == null) {
+            program = Program.startRumor(directory, jvmOptions, options);
+        } else {
+            List<String> arguments =
+                    new ArrayList<>(List.of("RUMOR_JAVA_OPTS=" + String.join(" ", jvmOptions), launcher.toString()));
+            arguments.addAll(options);
+            program = Program.start(directory, "env", arguments.toArray(String[]::new));
+        }
         return this;
     }
 

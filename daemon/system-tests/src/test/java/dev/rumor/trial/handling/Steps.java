@@ -43,7 +43,7 @@ final class Steps implements AutoCloseable {
     private static final int VALUE_KIB = 4;
 
     /// Killed daemons, cut links and full logs cause these errors.
-    private static final Set<ErrorCode> FAULT_CODES = EnumSet.of(
+    static final Set<ErrorCode> FAULT_CODES = EnumSet.of(
             ErrorCode.UNREACHABLE,
             ErrorCode.OUTCOME_UNKNOWN,
             ErrorCode.NOT_READY,
@@ -375,7 +375,7 @@ final class Steps implements AutoCloseable {
     }
 
     /// Returns whether the writes have reached the members.
-    private static boolean write(RumorClient client, int kib, Wait wait) {
+    static boolean write(RumorClient client, int kib, Wait wait) {
         boolean reached = true;
         for (int k = 0; reached && k < kib; k += VALUE_KIB) {
             // The key counts for the limit of the payload.
