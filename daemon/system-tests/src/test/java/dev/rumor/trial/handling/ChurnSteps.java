@@ -10,6 +10,7 @@ import dev.rumor.trial.handling.Application.Form;
 import dev.rumor.trial.handling.Application.Group;
 import dev.rumor.trial.handling.Hosts.Kind;
 import dev.rumor.trial.handling.Timeline.Answer;
+import dev.rumor.trial.handling.Timeline.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -180,10 +181,11 @@ final class ChurnSteps {
 
     /// Returns when the programs on [#FIRST] have got the records, so the waits have begun.
     private void startLongWaits(List<Group> selected) {
-        long start = timeline.now();
-        startWaits(PERMANENT, selected, LONG_WAIT);
         for (Application witness : fleet.running(each -> each.host.equals(FIRST) && selected.contains(each.group))) {
-            await().until(() -> witness.received.values().stream().anyMatch(time -> time > start));
+            Write write = timeline.addWrite("r", witness.group, PERMANENT);
+            var wait = waits.inBackground(
+                    () -> waits.attempt(PERMANENT, client -> waits.writeAndWait(client, write, LONG_WAIT)));
+            await().until(() -> wait.isDone() || witness.received.containsKey(write.label));
         }
     }
 

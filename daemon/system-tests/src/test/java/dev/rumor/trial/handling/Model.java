@@ -194,6 +194,15 @@ final class Model {
     }
 
     private void checkResult(Answer answer, ConsumerResult result) {
+        if (result.host().isEmpty()) {
+            // The sender says that it may lack consumers. Such a result can only make a wait fail.
+            require(
+                    result.name().isEmpty() && result.state() == ConsumerResult.State.UNKNOWN,
+                    "no host: %s for %s",
+                    result,
+                    answer.sent());
+            return;
+        }
         count("results " + result.state().label());
         result.reply().ifPresent(_ -> count("replies"));
         Predicate<Consumer> explains = switch (result.state()) {
