@@ -189,7 +189,7 @@ class ArchitectureTest {
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
                         "dev\\.rumor\\.(tcp\\.clients\\.(ClientHandler|ClientTransport|FairQueue"
-                                + "|ServiceHandler|RolloutHandler|JobHandler|CatalogStream)"
+                                + "|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|CatalogStream)"
                                 + "|tcp\\.channel\\.(ConnectionLimits|RightsListener)"
                                 + "|wire\\.clients\\.(ClientCodec|Request|Reply)"
                                 + "|wire\\.frame\\.(Framing|MalformedException))(\\$.*)?")
@@ -197,7 +197,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .haveNameMatching("dev\\.rumor\\.tcp\\.clients\\."
-                        + "(ClientHandler|ServiceHandler|RolloutHandler|JobHandler|CatalogStream)(\\$.*)?")
+                        + "(ClientHandler|ServiceHandler|RolloutHandler|JobHandler|ConsumerHandler|CatalogStream)"
+                        + "(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

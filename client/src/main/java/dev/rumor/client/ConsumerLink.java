@@ -146,8 +146,8 @@ final class ConsumerLink implements AutoCloseable {
                 ClientReply reply = connection.receive(Connection.MAX_PAUSE);
                 if (reply.getId() == ACKNOWLEDGE_ID) {
                     lastAcknowledgement().complete(reply);
-                } else {
-                    batches.accept(Connection.checkReply(reply, ClientReply.AnsweredCase.READ));
+                } else if (!dropsHeartbeat(Connection.checkReply(reply, ClientReply.AnsweredCase.READ))) {
+                    batches.accept(reply);
                     awaitRoom(reply.getSerializedSize());
                 }
                 signalIfDue();
@@ -159,6 +159,20 @@ final class ConsumerLink implements AutoCloseable {
                             ? known
                             : lost);
         }
+    }
+
+    /// Heartbeats must not pile up while the application does not read.
+    private synchronized boolean dropsHeartbeat(ClientReply reply) {
+        ReadReply read = reply.getRead();
+        if (receivedBytes == takenBytes
+                || read.getRecordsCount() > 0
+                || read.hasGap()
+                || !read.getCursor().isEmpty()) {
+            return false;
+        }
+        receivedBytes += reply.getSerializedSize();
+        takenBytes += reply.getSerializedSize();
+        return true;
     }
 
     /// A daemon of release 0.6 pauses only when the connection is full.

@@ -23,8 +23,8 @@ public record JobFiles(String path, List<Definition> definitions, ClientProcess 
         }
     }
 
-    /// Whether a durable job came from these files, and none of them defines it any more. In a temporary process, they
-    /// define no durable one.
+    /// Whether a durable job came from these files, and none of them defines it any more. A temporary process retires
+    /// no durable job, which can belong to another program.
     public boolean lacksJob(String file, String directory) {
         return lacks(file, each -> each.directory().equals(Optional.of(directory)));
     }
@@ -45,9 +45,9 @@ public record JobFiles(String path, List<Definition> definitions, ClientProcess 
     private boolean lacks(String file, Predicate<Definition> isSame) {
         String parent = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         return !file.isEmpty()
+                && !process.isTemporary()
                 && (file.equals(path) || parent.equals(path))
                 && definitions.stream()
-                        .noneMatch(each -> each.file().equals(file)
-                                && (each.isInvalid() || !process.isTemporary() && isSame.test(each)));
+                        .noneMatch(each -> each.file().equals(file) && (each.isInvalid() || isSame.test(each)));
     }
 }

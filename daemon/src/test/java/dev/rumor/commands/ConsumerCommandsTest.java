@@ -87,6 +87,8 @@ class ConsumerCommandsTest {
         tail --consumer a --node 127.0.0.1:1     | must name only one
         tail --consumer a --expire 1ms           | --expire: the expiry of a consumer must be 1 s
         tail --expire 1h                         | --expire needs --consumer
+        tail --temporary                         | --temporary needs --consumer
+        tail --consumer a --temporary --expire 1h | --expire
         tail --origin n1                         | --origin needs --exec
         tail --exec true --origin a*b            | --origin: an origin is the name of a member
         tail --exec true --reply                 | --reply needs --consumer
@@ -166,7 +168,9 @@ class ConsumerCommandsTest {
     @Test
     void aRecordWithoutAConsumerIsStoredButNotHandled() {
         Result result = run(n1, "broadcast --topic nobody --wait handled --json x");
-        assertThat(result.err()).isEqualTo("rumor: not handled: no consumer reads this topic; the record is stored\n");
+        assertThat(result.err())
+                .isEqualTo("rumor: stored " + json(result.out()).get("id").asString() + "\n"
+                        + "rumor: not handled: no consumer reads this topic; the record is stored\n");
         assertThat(result.code()).isEqualTo(4);
         for (String id : List.of(
                 json(result.out()).get("id").asString(),
@@ -174,6 +178,66 @@ class ConsumerCommandsTest {
             Result status = run(n1, "status --json " + id);
             assertThat(status.out() + status.err()).contains("stored").doesNotContain("handl", "unknown");
         }
+    }
+
+    @Test
+    void theIdComesFirstAndStatusContinuesTheWait() {
+        create(n2, "later");
+        String id;
+        try (RunningCommand sender = start(n1, "broadcast --topic later --wait handled --within 1h x")) {
+            sender.awaitOut("\n");
+            id = sender.out().strip();
+        }
+        Result early = run(n1, "status --wait handled --within 100ms " + id);
+        assertThat(early.out()).contains("handled on 0 of 1 hosts");
+        assertThat(early.code()).isEqualTo(4);
+
+        RunningCommand status = start(n1, "status --wait handled --within 2m " + id);
+        assertThat(run(n2, "tail --consumer later --topic later --limit 1").out())
+                .isEqualTo("x\n");
+        assertThat(status.result().out()).contains("handled on 1 of 1 hosts");
+        assertThat(status.result().code()).isZero();
+    }
+
+    @Test
+    void aStoppedConsumerDelaysNoLineForTheOthers() {
+        create(n1, "lines");
+        create(n2, "lines");
+        RunningCommand sender = new RunningCommand(
+                n1, "a\nb\nc\n".getBytes(UTF_8), "broadcast --topic lines --wait handled --within 1h".split(" "));
+        assertThat(run(n1, "tail --consumer lines --topic lines --limit 3").out())
+                .isEqualTo("a\nb\nc\n");
+        assertThat(sender.out()).doesNotContain("handled");
+
+        run(n2, "tail --consumer lines --topic lines --limit 3");
+        assertThat(sender.result().out().replaceAll("n1~.*", "ID"))
+                .isEqualTo("ID\nhandled on 2 of 2 hosts\n".repeat(3));
+    }
+
+    @Test
+    void aFailureIsAFindingUntilItIsDismissed() {
+        create(n2, "flaky");
+        broadcast("flaky", "bad");
+        broadcast("flaky", "good");
+        run(n2, "tail --consumer flaky --topic flaky --limit 2 --attempts 1 --exec", "grep -q good");
+        await().untilAsserted(
+                        () -> assertThat(run(n1, "doctor").out()).contains("'flaky' has failed or lost 1 record"));
+
+        Result dismissed = run(n1, "consumers dismiss flaky --host n2");
+        assertThat(dismissed.out()).contains("flaky", "n2");
+        assertThat(dismissed.code()).isZero();
+        await().untilAsserted(() -> assertThat(run(n1, "doctor").out()).doesNotContain("'flaky' has failed"));
+    }
+
+    @Test
+    void temporaryConsumersShareAName() {
+        String tail = "tail --consumer shared --temporary --topic shared --limit 1";
+        List<RunningCommand> workers = List.of(start(n2, tail), start(n2, tail));
+        await().untilAsserted(() -> assertThat(run(n1, "consumers").out()).contains("running (2 processes)"));
+        Result result = run(n1, "broadcast --topic shared --wait handled --within 2m x");
+        assertThat(result.out()).endsWith("\nhandled on 1 of 1 hosts\n");
+        assertThat(workers).extracting(RunningCommand::result).containsOnly(new Result(0, "x\n", ""));
+        await().untilAsserted(() -> assertThat(run(n1, "consumers").out()).doesNotContain("shared"));
     }
 
     @Test

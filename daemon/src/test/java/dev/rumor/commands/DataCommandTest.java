@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.core.joran.spi.JoranException;
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -108,6 +109,7 @@ class DataCommandTest {
     void newIdentitySetsOnlyTheDataOfTheNodeAside() throws IOException {
         Rumor node = start();
         set(node, "a");
+        node.consume(ConsumerOptions.of("commands")).close();
         node.close();
         Files.writeString(data.resolve("cluster.secret"), "of the user");
 

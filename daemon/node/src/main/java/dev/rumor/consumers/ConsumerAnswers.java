@@ -61,6 +61,7 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
     private final LocalConsumer.Context context;
     private final LongSupplier entriesHash;
     private final Set<Held> held = new LinkedHashSet<>();
+    private boolean isCheckPosted;
 
     ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash) {
         this.self = context.self();
@@ -93,9 +94,13 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         return results(subject).allMatch(Result::isSettled);
     }
 
+    /// One check serves the acknowledgements that arrive together, because it looks at all processes.
     void resultsChanged() {
-        if (!held.isEmpty()) {
-            held.stream().filter(each -> isSettled(each.subject)).toList().forEach(Held::release);
+        if (!held.isEmpty() && !isCheckPosted) {
+            isCheckPosted = context.node().tryPost(() -> {
+                isCheckPosted = false;
+                held.stream().filter(each -> isSettled(each.subject)).toList().forEach(Held::release);
+            });
         }
     }
 

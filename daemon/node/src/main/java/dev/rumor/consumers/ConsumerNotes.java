@@ -4,9 +4,11 @@ import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.wire.entries.ConsumerNote;
+import dev.rumor.wire.entries.SavedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,9 @@ final class ConsumerNotes {
 
     /// Since the start of the node. A gap counts as one record.
     private final Map<State, Long> counts = new EnumMap<>(State.class);
+
+    /// By name: until this time, any new sidecar can succeed one that the node has forgotten in a crash.
+    private final Map<String, Long> unlisted = new HashMap<>();
 
     /// Reads a file, so do not call it on the event loop.
     ConsumerNotes(NodeLoop node, ConsumerFiles files, LongSupplier clock) {
@@ -110,7 +115,19 @@ final class ConsumerNotes {
 
     /// @param place that of a temporary sidecar, or empty for a durable consumer
     boolean isForgotten(String name, String place) {
-        return note(name).forgotten().contains(place);
+        return note(name).forgotten().contains(place)
+                || !place.isEmpty() && unlisted.getOrDefault(name, 0L) > clock.getAsLong();
+    }
+
+    /// The node has lost the positions of these processes of a temporary consumer.
+    void forgetSidecars(String name, List<SavedProcess> processes) {
+        if (processes.contains(SavedProcess.UNLISTED)) {
+            unlisted.put(name, clock.getAsLong() + ProcessState.CRASH_SECONDS * 1_000L);
+        }
+        processes.stream()
+                .map(SavedProcess::place)
+                .filter(each -> !each.isEmpty())
+                .forEach(each -> setForgotten(name, each, true));
     }
 
     void setForgotten(String name, String place, boolean isForgotten) {

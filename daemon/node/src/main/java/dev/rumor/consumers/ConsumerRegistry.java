@@ -12,6 +12,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.entries.SavedProcess;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     private static final Wait CONFIRMATION = Wait.majority(Duration.ofSeconds(5));
 
     private static final Duration RENEWAL = Duration.ofDays(1);
+    private static final long POLL_MILLIS = 20;
     private static final Duration MAX_ABSENCE = Duration.ofDays(3_650);
 
     /// @param leavesAtStop whether the node is transient or ephemeral
@@ -53,7 +56,7 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
         Map<String, T> entries();
 
         /// The processes of an entry that may outlast the node.
-        List<Long> running(String name);
+        List<SavedProcess> running(String name);
 
         /// Gets the entries that count for this node, and for which it may have no state.
         void adopt(List<Known<T>> entries);
@@ -72,6 +75,9 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     private final Set<Consumer<Predicate<String>>> listeners = new LinkedHashSet<>();
     private @Nullable Local<T> local;
     private Departure departure = Departure.NONE;
+
+    /// Until this time, programs wait for the return of the node to the cluster.
+    private OptionalLong returnDeadline = OptionalLong.empty();
 
     public ConsumerRegistry(Parts parts, MemberEntries.Kind<T> kind) {
         this.parts = parts;
@@ -137,6 +143,27 @@ public final class ConsumerRegistry<T extends ProgramEntry<T>> {
     /// Whether this data directory has written the entry since it has last joined.
     public boolean isCurrent(Known<T> own) {
         return own.writer().equals(parts.queries().self());
+    }
+
+    /// Completes when the members count this entry again after a departure, or when the node counts as cut off.
+    CompletableFuture<Void> awaitReturn(String name) {
+        Known<T> own = entries.of(parts.name()).get(name);
+        if (entries.isLoaded()
+                ? own != null && isCurrent(own) && !own.entry().lifespan().isLeaving()
+                : !parts.leavesAtStop()) {
+            // The write can still be waiting for its majority.
+            return returnDeadline.isPresent() && returnDeadline.getAsLong() - System.nanoTime() > 0
+                    ? entries.publish().exceptionally(_ -> null)
+                    : CompletableFuture.completedFuture(null);
+        }
+        returnDeadline = OptionalLong.of(
+                returnDeadline.orElse(System.nanoTime() + CONFIRMATION.within().toNanos()));
+        if (returnDeadline.getAsLong() - System.nanoTime() <= 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        parts.node().loop().schedule(() -> pause.complete(true), POLL_MILLIS, TimeUnit.MILLISECONDS);
+        return pause.thenCompose(_ -> awaitReturn(name));
     }
 
     /// Lets the next write delete entries of an earlier daemon on this host.

@@ -72,7 +72,9 @@ final class EntryQuorum {
         List<MemberStatus> voters = members.voters();
         long surplus = 2 * count(voters, isCaughtUp) - voters.size();
         return surplus > 0
-                || surplus == 0 && (isTimeOver || missing(members).findAny().isEmpty());
+                || surplus == 0
+                        && !hasDifferences()
+                        && (isTimeOver || missing(members).findAny().isEmpty());
     }
 
     ConsumerResult describe(MemberList members, boolean isCaughtUp) {

@@ -29,6 +29,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private static final long MAX_TRAVEL_MILLIS = 500;
 
     private static final long MIN_PAUSE_MILLIS = 100;
+    private static final long SILENCE_PAUSE_MILLIS = 1_000;
 
     /// A wait of hours for a stopped consumer asks less often.
     private static final long MAX_PAUSE_MILLIS = 5_000;
@@ -123,7 +124,9 @@ final class HandlingWait<T extends ProgramEntry<T>> {
             return;
         }
         hasAsked = true;
-        long pause = Math.min(awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()), remaining);
+        long pause = Math.min(
+                asksOnce ? SILENCE_PAUSE_MILLIS : awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()),
+                remaining);
         proceedAfter(Math.clamp(pause, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
         if (!hosts.isEmpty()) {
             ask(current, hosts);

@@ -26,8 +26,6 @@ import dev.rumor.wire.questions.ConsumerCodec.Result;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +40,12 @@ import org.jspecify.annotations.Nullable;
 final class LocalConsumer implements ConsumerFeed.Listener {
 
     static final Duration STUCK_AFTER = Duration.ofMinutes(1);
-    static final Duration REPLY_TIME = Duration.ofMinutes(10);
-    static final int MAX_REPLIES = 256;
 
     /// The position also passes other topics and writes of keys. Losing these steps repeats nothing, so they can wait.
     private static final int TICKS_PER_SAVE = 5;
+
+    /// Hundreds of processes must not compete with the log for the disk. A crash of the node only causes repeats.
+    private static final int TEMPORARY_TICKS_PER_SAVE = 30;
 
     /// After the start of the node, a program gets up to this time to connect before its consumer expires.
     private static final long START_GRACE_MILLIS = 60_000;
@@ -66,7 +65,10 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         }
     }
 
-    private record Reply(Origin origin, long first, long last, String text, long millis) {}
+    final Replies replies;
+
+    /// The id of the sidecar whose position this one has continued, or 0.
+    long predecessor;
 
     private final Context context;
     private final String name;
@@ -79,7 +81,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     private final long ignoresBeforeMillis;
     private final long loadedMillis;
-    private final Deque<Reply> replies = new ArrayDeque<>();
+
     private ConsumerEntry entry;
     private ProcessState process;
     private boolean isInProcess;
@@ -107,6 +109,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     LocalConsumer(Context context, SavedConsumer saved) {
         this.context = context;
+        this.replies = new Replies(context.clock());
         this.name = saved.name();
         this.entry = saved.entry();
         this.progress = new ConsumerProgress(saved.progress());
@@ -285,8 +288,9 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             countBacklog();
         }
         waiting.update(now(), progress.acknowledgedCount(), lag());
-        replies.removeIf(each -> now() - each.millis >= REPLY_TIME.toMillis());
-        if (ticks++ % TICKS_PER_SAVE == 0 && savedVersion != progress.version()) {
+
+        if (ticks++ % (entry.lifespan().isTemporary() ? TEMPORARY_TICKS_PER_SAVE : TICKS_PER_SAVE) == 0
+                && savedVersion != progress.version()) {
             saver.saveSoon();
         }
     }
@@ -325,7 +329,9 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             batch.forEach(this::apply);
         } finally {
             waiting.update(now(), progress.acknowledgedCount(), lag());
-            saver.saveSoon();
+            if (!entry.lifespan().isTemporary()) {
+                saver.saveSoon();
+            }
             if (backlog != null && backlog.isOutdated()) {
                 countBacklog();
             }
@@ -365,10 +371,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         long gaps = progress.gapCount() - gapsBefore;
         noteUnhandled(ack, progress.acknowledgedCount() - before - gaps, gaps);
         if (kind == Outcome.Kind.HANDLED && !text.isEmpty()) {
-            replies.add(new Reply(origin, first, last, text, now()));
-            if (replies.size() > MAX_REPLIES) {
-                replies.remove();
-            }
+            replies.add(origin, first, last, text);
         }
     }
 
@@ -514,7 +517,9 @@ final class LocalConsumer implements ConsumerFeed.Listener {
                         entry.id(),
                         known.state(),
                         describe(known),
-                        known.state() == State.HANDLED ? reply(record) : "",
+                        known.state() == State.HANDLED && record.withReplies()
+                                ? replies.find(record.origin(), record.number())
+                                : "",
                         false))
                 .orElseGet(this::unacknowledged);
     }
@@ -525,17 +530,6 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             case UNKNOWN -> "unknown: its topics have changed, or its daemon has forgotten the result";
             default -> withReason(result.state().label(), result.reason());
         };
-    }
-
-    private String reply(Subject record) {
-        return replies.stream()
-                .filter(each -> record.withReplies()
-                        && each.first <= record.number()
-                        && record.number() <= each.last
-                        && each.origin.equals(record.origin()))
-                .map(Reply::text)
-                .findFirst()
-                .orElse("");
     }
 
     private Result unacknowledged() {

@@ -181,19 +181,23 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                     ErrorCode.DENIED,
                     "permission denied: the consumer '" + consumer.name() + "' belongs to the client '"
                             + consumer.entry().client()
-                            + "'; use a token with that name, choose another name, or remove it with 'rumor consumers remove'");
+                            + "'; revoke its token, choose another name, or remove it with 'rumor consumers remove'");
         }
     }
 
     private LocalConsumer create(ConsumerOptions options, ConsumerClient client) {
         NamedConsumer named = consumers.get(options.name());
+        Optional<ConsumerEntry> former = Optional.ofNullable(
+                        registry.entries().of(context.self()).get(options.name()))
+                .filter(each -> named == null && !registry.isCurrent(each))
+                .map(Known::entry);
+        former.filter(each -> each.lifespan().isTemporary())
+                .ifPresent(each -> context.notes()
+                        .forgetSidecars(options.name(), each.lifespan().processes()));
         Optional<ConsumerEntry> earlier = named != null
                 ? Optional.of(named.entry())
-                : Optional.ofNullable(registry.entries().of(context.self()).get(options.name()))
-                        .filter(each -> !options.isTemporary()
-                                && !each.entry().lifespan().isTemporary()
-                                && !registry.isCurrent(each))
-                        .map(Known::entry);
+                : former.filter(
+                        each -> !options.isTemporary() && !each.lifespan().isTemporary());
         Optional<LocalConsumer> predecessor = (named == null ? List.<LocalConsumer>of() : named.processes())
                 .stream()
                         .filter(each -> each.process().precedes(client.process())
@@ -207,6 +211,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
         }
         NewConsumer start = new NewConsumer(context, options, client, earlier);
         LocalConsumer consumer = add(predecessor.map(start::succeed).orElseGet(start::begin));
+        consumer.predecessor = predecessor.map(each -> each.process().id()).orElse(0L);
         findClosedLogs(consumer);
         consumer.saver().save().thenAccept(problem -> {
             if (problem.isEmpty()) {
@@ -267,7 +272,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                         throw new NodeException(ErrorCode.NOT_READY, "cannot save the consumer: " + problem);
                     }
                     return published.equals(Optional.of(named.entry()))
-                            ? CompletableFuture.completedFuture(null)
+                            ? registry.awaitReturn(named.name)
                             : registry.entries().publish();
                 });
     }
@@ -460,7 +465,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     }
 
     @Override
-    public List<Long> running(String name) {
+    public List<SavedProcess> running(String name) {
         return Objects.requireNonNull(consumers.get(name)).running();
     }
 
@@ -475,8 +480,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             } else if (entry.lifespan().isTemporary()) {
                 consumers
                         .computeIfAbsent(each.name(), name -> new NamedConsumer(name, entry))
-                        .awaited
                         .await(entry.lifespan());
+                context.notes().forgetSidecars(each.name(), entry.lifespan().awaited());
             } else if (registry.isCurrent(each)) {
                 log.warn(
                         "the consumer '{}' has lost its position, and repeats the records since its creation",
@@ -506,7 +511,9 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     ///
     /// @param isReady whether the node is, so that programs can connect
     void tick(boolean isReady) {
-        for (LocalConsumer each : processes()) {
+        List<LocalConsumer> processes = processes();
+        for (LocalConsumer each : processes) {
+            each.replies.tick(Replies.BYTES_PER_NODE / processes.size());
             each.tick(isReady);
             if (each.hasExpired() && !changes.containsKey(each.name())) {
                 forget(each, "it has expired");
@@ -515,7 +522,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             }
         }
         for (NamedConsumer each : List.copyOf(all())) {
-            if (isReady && each.awaited.tick()) {
+            if (isReady && each.tick()) {
                 each.updateEntry();
                 publish(each);
             }
@@ -525,7 +532,9 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// The program of a sidecar that has not announced its end can still be running.
     private void end(LocalConsumer consumer) {
         ProcessState process = consumer.process();
-        if (!process.place().isEmpty() && !process.isEnding()) {
+        boolean hasSuccessor = Objects.requireNonNull(consumers.get(consumer.name())).processes().stream()
+                .anyMatch(each -> each.predecessor == process.id());
+        if (!process.place().isEmpty() && !process.isEnding() && !hasSuccessor) {
             consumer.noteDropped("its sidecar has not returned");
             context.notes().setForgotten(consumer.name(), process.place(), true);
         }

@@ -1,10 +1,12 @@
 package dev.rumor.consumers;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import java.util.ArrayList;
@@ -27,8 +29,12 @@ final class NamedConsumer {
             ConsumerStatus.State.STOPPED,
             ConsumerStatus.State.RUNNING);
 
+    static final String NOT_CONNECTED = "stopped: not connected since the restart of its daemon";
+
     final String name;
-    final AwaitedProcesses awaited = new AwaitedProcesses();
+
+    /// The processes of which the node has only the entry, because it has lost its files or has none.
+    private final List<ProcessState> awaited = new ArrayList<>();
 
     private final List<LocalConsumer> processes = new ArrayList<>();
     private ConsumerEntry entry;
@@ -65,8 +71,25 @@ final class NamedConsumer {
 
     void add(LocalConsumer consumer) {
         processes.add(consumer);
-        awaited.connected(consumer.process().id());
+        ProcessState process = consumer.process();
+        ClientProcess successor = new ClientProcess(process.id(), process.place(), true);
+        if (!awaited.removeIf(each -> each.id() == process.id())) {
+            awaited.stream()
+                    .filter(each -> each.hasCrashed() && each.precedes(successor))
+                    .findAny()
+                    .ifPresent(awaited::remove);
+        }
         updateEntry();
+    }
+
+    void await(Lifespan lifespan) {
+        lifespan.awaited().forEach(each -> awaited.add(new ProcessState(each)));
+    }
+
+    /// Call this each second while the node is ready. Returns whether an awaited process has ended.
+    boolean tick() {
+        awaited.forEach(ProcessState::tick);
+        return awaited.removeIf(ProcessState::hasEnded);
     }
 
     void remove(LocalConsumer consumer) {
@@ -108,12 +131,12 @@ final class NamedConsumer {
     }
 
     /// See [ConsumerRegistry.Local#running].
-    List<Long> running() {
+    List<SavedProcess> running() {
         return Stream.concat(
-                        processes.stream()
-                                .filter(each -> each.process().mayRun() && !each.isInProcess())
-                                .map(each -> each.process().id()),
-                        awaited.ids())
+                        processes.stream().filter(each -> !each.isInProcess()).map(LocalConsumer::process),
+                        awaited.stream())
+                .filter(ProcessState::mayRun)
+                .map(ProcessState::save)
                 .toList();
     }
 
@@ -133,7 +156,7 @@ final class NamedConsumer {
         long alike = all.stream().filter(each -> each.state() == state).count();
         String description = worst.map(each -> each.description() + " (" + (alike < all.size() ? alike + " of " : "")
                         + all.size() + (all.size() == 1 ? " process)" : " processes)"))
-                .orElse(awaited.isEmpty() ? "stopped: its last process has ended" : AwaitedProcesses.DESCRIPTION);
+                .orElse(awaited.isEmpty() ? "stopped: its last process has ended" : NOT_CONNECTED);
         return new ConsumerStatus(
                 host,
                 name,
@@ -159,7 +182,7 @@ final class NamedConsumer {
         }
         Stream<Result> ofAwaited = awaited.isEmpty()
                 ? Stream.of()
-                : Stream.of(Result.of(entry.id(), ConsumerResult.State.STOPPED, AwaitedProcesses.DESCRIPTION));
+                : Stream.of(Result.of(entry.id(), ConsumerResult.State.STOPPED, NOT_CONNECTED));
         return Stream.concat(
                         processes.stream()
                                 .filter(each -> each.entry().topics().matches(record.topic()))

@@ -69,7 +69,9 @@ record NewConsumer(
                 Lifespan.of(options.isTemporary()));
         if (returns) {
             Map<Origin, Long> missing = new HashMap<>(start.missing());
-            if (beginsNow) {
+            boolean isTrimmed = options.from().equals(ReadOptions.start().from())
+                    && start.position().values().stream().anyMatch(each -> each > 0);
+            if (beginsNow || isTrimmed) {
                 missing.put(context.unknownOrigin(), 1L);
             }
             return saved(entry, new SavedProgress(start.position(), Map.of(), start.position(), missing, List.of()));

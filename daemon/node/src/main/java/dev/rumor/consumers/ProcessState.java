@@ -89,6 +89,10 @@ public final class ProcessState {
         }
     }
 
+    public void withdrawEnd() {
+        isEnding = false;
+    }
+
     /// Call this each second while the node is ready.
     public void tick() {
         seconds = Math.min(seconds + 1, CRASH_SECONDS + 1);

@@ -113,7 +113,7 @@ final class WaitResults<T extends ProgramEntry<T>> {
                             new Result(
                                     key.id(),
                                     State.STOPPED,
-                                    isFormer ? AwaitedProcesses.DESCRIPTION : "stopped",
+                                    isFormer ? NamedConsumer.NOT_CONNECTED : "stopped",
                                     "",
                                     asksOnce && !isFormer)));
         }

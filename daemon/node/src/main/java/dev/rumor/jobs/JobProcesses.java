@@ -1,9 +1,7 @@
 package dev.rumor.jobs;
 
 import dev.rumor.client.ClientProcess;
-import dev.rumor.consumers.AwaitedProcesses;
 import dev.rumor.consumers.ProcessState;
-import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedProcess;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,14 +21,8 @@ final class JobProcesses {
     /// The connected processes that have no result yet. Their program does not depend on them.
     private final Set<Long> starting = new HashSet<>();
 
-    private final AwaitedProcesses awaited = new AwaitedProcesses();
-
     void restore(List<SavedProcess> saved) {
         saved.forEach(each -> processes.put(each.id(), new ProcessState(each)));
-    }
-
-    void await(Lifespan lifespan) {
-        awaited.await(lifespan);
     }
 
     List<SavedProcess> save() {
@@ -56,7 +48,7 @@ final class JobProcesses {
         if (!hasResult || !starting.remove(process.id())) {
             return !wasConnected;
         }
-        awaited.connected(process.id());
+
         missing()
                 .filter(each -> !process.isTemporary() || each.hasCrashed() && each.precedes(process))
                 .max(Comparator.comparing(each -> each.precedes(process)))
@@ -87,7 +79,7 @@ final class JobProcesses {
         boolean haveEnded =
                 processes.values().removeIf(each -> each.hasEnded() && (isTemporary || !each.isConnected()));
         starting.retainAll(processes.keySet());
-        return awaited.tick() || haveEnded;
+        return haveEnded;
     }
 
     /// The processes that may be running without a connection.
@@ -96,7 +88,7 @@ final class JobProcesses {
     }
 
     boolean lacksOne() {
-        return missing().findAny().isPresent() || !awaited.isEmpty();
+        return missing().findAny().isPresent();
     }
 
     boolean hasCrashed() {
@@ -109,9 +101,8 @@ final class JobProcesses {
                 .count();
     }
 
-    Stream<Long> running() {
-        return Stream.concat(
-                processes.values().stream().filter(ProcessState::mayRun).map(ProcessState::id), awaited.ids());
+    Stream<SavedProcess> running() {
+        return processes.values().stream().filter(ProcessState::mayRun).map(ProcessState::save);
     }
 
     int size() {
@@ -119,7 +110,7 @@ final class JobProcesses {
     }
 
     boolean isEmpty() {
-        return processes.isEmpty() && awaited.isEmpty();
+        return processes.isEmpty();
     }
 
     boolean needsTicks(boolean isTemporary) {

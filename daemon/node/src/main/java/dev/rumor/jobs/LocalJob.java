@@ -7,8 +7,10 @@ import dev.rumor.client.ConsumerStatus.State;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.consumers.ProcessState;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec.Answer;
 import java.time.Duration;
@@ -87,7 +89,10 @@ final class LocalJob {
     ///
     /// @return whether the entry or the processes have changed
     boolean update(JobConnection connection, Report report) {
-        connections.put(connection, report);
+        if (connections.put(connection, report) == null) {
+            // The file of the job can return.
+            processes.find(report.process().id()).ifPresent(ProcessState::withdrawEnd);
+        }
         boolean hasOtherProcesses =
                 processes.reported(report.process(), !report.result().cursor().isEmpty());
         sharedNanos = hasOtherProcesses ? nanos.getAsLong() : sharedNanos;
@@ -138,11 +143,9 @@ final class LocalJob {
     }
 
     /// See [dev.rumor.consumers.ConsumerRegistry.Local#running].
-    List<Long> running() {
-        return Stream.concat(
-                        processes.running(),
-                        reports().map(each -> each.process().id()))
-                .distinct()
+    List<SavedProcess> running() {
+        boolean hasOldProcess = reports().anyMatch(each -> each.process().id() == 0);
+        return Stream.concat(processes.running(), hasOldProcess ? Stream.of(SavedProcess.UNLISTED) : Stream.of())
                 .toList();
     }
 

@@ -17,6 +17,7 @@ import dev.rumor.host.keys.MemberEntries.Known;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedJob;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec;
 import java.util.HashMap;
@@ -127,7 +128,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                 LocalJob job = new LocalJob(each.entry(), nanos);
                 jobs.put(id(each.name()), job);
                 if (lifespan.isTemporary()) {
-                    job.processes.await(lifespan);
+                    job.processes.restore(lifespan.awaited());
                 }
                 host.changed();
             }
@@ -146,7 +147,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     }
 
     @Override
-    public synchronized List<Long> running(String name) {
+    public synchronized List<SavedProcess> running(String name) {
         return Optional.ofNullable(jobs.get(id(name))).map(LocalJob::running).orElse(List.of());
     }
 

@@ -12,6 +12,8 @@ import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Finding;
+import dev.rumor.client.JobFiles;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
@@ -23,10 +25,14 @@ import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.keys.MemberEntries;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.state.entry.Lifetime;
 import dev.rumor.tcp.TcpHost;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.questions.ConsumerCodec;
 import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
@@ -174,22 +180,34 @@ class LocalConsumerTest {
     }
 
     @Test
-    void aReplyIsDroppedAfterTenMinutesOrAfter256LaterOnes() {
+    void repliesStayForTenMinutesAfterTheLastQuestion() {
         List<RecordId> ids = new ArrayList<>();
-        for (int k = 0; k <= LocalConsumer.MAX_REPLIES; k++) {
+        for (int k = 0; k < 1_000; k++) {
             ids.add(node.broadcast("cache", PAYLOAD).join());
         }
         await().pollDelay(Duration.ZERO)
                 .until(() -> nextBatch().records().stream()
                         .anyMatch(each -> each.id().equals(ids.getLast())));
         ids.forEach(id -> acknowledge(id, Outcome.reply("done")));
-
-        assertThat(result(ids.get(0), PAYLOAD).reply()).isEmpty();
-        assertThat(result(ids.get(1), PAYLOAD).reply()).isEqualTo("done");
+        for (RecordId each : ids.subList(0, 3)) {
+            after(Duration.ofMinutes(9));
+            assertThat(result(each, PAYLOAD).reply()).isEqualTo("done");
+        }
         after(Duration.ofMinutes(10));
         assertThat(result(ids.getLast(), PAYLOAD))
                 .extracting(Result::state, Result::reply)
                 .containsExactly(State.HANDLED, "");
+    }
+
+    @Test
+    void repliesBeyondTheShareOfAConsumerAreDroppedDownTo256() {
+        Replies replies = new Replies(clock::get);
+        Origin origin = new Origin("n1", 1);
+        for (int k = 0; k <= Replies.MIN_KEPT; k++) {
+            replies.add(origin, k, k, "done");
+        }
+        replies.tick(0);
+        assertThat(List.of(replies.find(origin, 0), replies.find(origin, 1))).containsExactly("", "done");
     }
 
     /// Two copies of a data directory can give one id to two records.
@@ -215,5 +233,249 @@ class LocalConsumerTest {
 
         assertThat(nextBatch().isEmpty()).isTrue();
         assertThat(nextBatch().gap()).hasValue(new RecordRange(ApiMapper.id(gone, 1), 7));
+    }
+
+    // --- failures
+
+    private List<String> problems() {
+        return onLoop(findings::all).stream().map(Finding::message).toList();
+    }
+
+    @Test
+    void aFailureIsAFindingForADayEvenIfLaterRecordsSucceed() {
+        acknowledge(deliver(), Outcome.failed("broken"));
+        acknowledge(deliver(), Outcome.HANDLED);
+        assertThat(after(Duration.ofHours(23)).needsAttention()).isFalse();
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("the consumer 'purge' has failed or lost 1 record");
+        after(Duration.ofHours(1));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatHasFailedUntilItWasSkippedIsAFailure() {
+        acknowledge(deliver(), Outcome.skipped("of another origin"));
+        assertThat(problems()).isEmpty();
+        RecordId id = deliver();
+        acknowledge(id, Outcome.retrying("broken"));
+        acknowledge(id, Outcome.skipped("too old"));
+        assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.FAILING);
+        assertThat(problems()).anyMatch(each -> each.contains("has failed or lost 1 record"));
+    }
+
+    @Test
+    void twoProcessesOfADurableConsumerAreAFinding() {
+        ConsumerClient first = client("web", ClientProcess.create("", false));
+        open(ConsumerOptions.of("one"), first);
+        open(ConsumerOptions.of("one"), first);
+        assertThat(problems()).isEmpty();
+        open(ConsumerOptions.of("one"), client("web", ClientProcess.create("", false)));
+        assertThat(onLoop(findings::all))
+                .extracting(Finding::remedy)
+                .singleElement()
+                .asString()
+                .contains("--temporary");
+    }
+
+    // --- changes
+
+    private ConsumerStream open(ConsumerOptions options, ConsumerClient client) {
+        return onLoop(() -> local.open(options, client)).join();
+    }
+
+    private void close(ConsumerStream closed) {
+        close(closed, true);
+    }
+
+    private void close(ConsumerStream closed, boolean isByProgram) {
+        if (isByProgram) {
+            closed.closedByProgram();
+        } else {
+            closed.close();
+        }
+        onLoop(() -> true);
+    }
+
+    private void awaitGap() {
+        await().pollDelay(Duration.ZERO).until(() -> nextBatch().gap().isPresent());
+    }
+
+    @Test
+    void aNewTokenContinuesAStoppedConsumerOfARevokedOne() {
+        ConsumerClient renewed = client("web-2", ClientProcess.UNKNOWN);
+        RecordId waiting = deliver();
+        close(stream);
+        assertThat(onLoop(() -> local.open(ConsumerOptions.of("purge"), renewed)))
+                .isCompletedExceptionally();
+
+        revoked.add("web");
+        assertThat(onLoop(() -> local.open(ConsumerOptions.of("purge", "other"), renewed)))
+                .isCompletedExceptionally();
+        stream = open(ConsumerOptions.of("purge"), renewed);
+        await().pollDelay(Duration.ZERO)
+                .until(() -> nextBatch().records().stream()
+                        .anyMatch(each -> each.id().equals(waiting)));
+    }
+
+    @Test
+    void otherTopicsTurnWaitingRecordsIntoAGap() {
+        deliver();
+        stream = open(ConsumerOptions.of("purge", "cahce"), CLIENT);
+        awaitGap();
+    }
+
+    @Test
+    void aMissingJobFileKeepsAConsumerThatHasWaitingRecords() {
+        var options = new ConsumerOptions("purge", TopicPatterns.ALL, "now", Optional.empty(), "/jobs/purge.toml");
+        stream = open(options, CLIENT);
+        deliver();
+        close(stream);
+        var files = new JobFiles("/jobs", List.of(), ClientProcess.create("pod", false));
+        onLoop(() -> local.retain("web", files)).join();
+        assertThat(after(Duration.ZERO).lag()).hasValue(1);
+    }
+
+    @Test
+    void theProgramOfAnExpiredConsumerGetsAGap() {
+        ConsumerOptions options = ConsumerOptions.of("purge").expiry(Duration.ofHours(1));
+        close(open(options, CLIENT));
+        clock.addAndGet(Duration.ofHours(1).toMillis());
+        await().until(() -> pass(1, true).isEmpty());
+        stream = open(options, CLIENT);
+        awaitGap();
+    }
+
+    @Test
+    void theRestOfAClosedLogIsAGap() {
+        Origin gone = new Origin("gone", 1);
+        onLoop(() -> {
+            local.closed(new Removal(gone, Removal.Reason.LEFT, clock.get(), 7));
+            return true;
+        });
+        after(Duration.ZERO);
+        awaitGap();
+    }
+
+    // --- temporary consumers
+
+    /// Returns the names of the consumers that remain.
+    private List<String> pass(int seconds, boolean isReady) {
+        return onLoop(() -> {
+            for (int k = 0; k < seconds; k++) {
+                local.tick(isReady);
+            }
+            return local.all().stream().map(each -> each.name).toList();
+        });
+    }
+
+    private ConsumerStream startTemporary(ClientProcess process) {
+        return open(ConsumerOptions.of("cache").temporary(), client("web", process));
+    }
+
+    @Test
+    void itEndsTwoSecondsAfterItsProgramHasClosedIt() {
+        close(startTemporary(ClientProcess.create("", true)));
+        assertThat(pass(2, true)).contains("cache");
+        assertThat(pass(1, true)).doesNotContain("cache");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void itEndsAfterThirtySecondsOfSilenceInWhichTheNodeIsReady() {
+        startTemporary(ClientProcess.create("", true));
+        assertThat(pass(100, false)).contains("cache");
+        assertThat(pass(30, true)).contains("cache");
+        assertThat(pass(1, true)).doesNotContain("cache");
+    }
+
+    @Test
+    void aSidecarThatAnnouncesItsEndIsNoCrash() {
+        ClientProcess sidecar = ClientProcess.create("pod-1", true);
+        close(startTemporary(sidecar));
+        onLoop(() -> {
+            local.endProcess(sidecar.id());
+            return true;
+        });
+        assertThat(pass(3, true)).doesNotContain("cache");
+    }
+
+    @Test
+    void aCrashedSidecarCountsUntilItsSuccessorHasItsRecords() {
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        RecordId waiting = deliver();
+        close(stream);
+        pass(60, true);
+        startTemporary(ClientProcess.create("pod-2", true));
+        assertThat(after(Duration.ZERO).description()).matches("stopped for .* \\(1 of 2 processes\\)");
+
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        await().pollDelay(Duration.ZERO)
+                .until(() -> nextBatch().records().stream()
+                        .anyMatch(each -> each.id().equals(waiting)));
+        await().until(() -> onLoop(answers::statuses).getFirst().description().equals("running (2 processes)"));
+    }
+
+    @Test
+    void aSidecarThatReturnsAfterTenMinutesGetsAGap() {
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        deliver();
+        close(stream);
+        assertThat(pass(600, true)).contains("cache");
+        assertThat(pass(1, true)).doesNotContain("cache");
+        assertThat(problems()).singleElement().asString().contains("'cache' has failed or lost 1 record");
+
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        awaitGap();
+    }
+
+    @Test
+    void aSidecarThatHasLostItsDaemonAndHasASuccessorLosesNothing() {
+        stream = startTemporary(ClientProcess.create("web-1", true));
+        deliver();
+        close(stream, false);
+        pass(20, true);
+        startTemporary(ClientProcess.create("web-1", true));
+        pass(11, true);
+        assertThat(after(Duration.ZERO).description()).isEqualTo("running (1 process)");
+        assertThat(problems()).isEmpty();
+    }
+
+    /// Gives the node an entry of an earlier daemon that had no files.
+    private void adopt(SavedProcess... processes) {
+        var entry = new ConsumerEntry(
+                7,
+                "web",
+                TopicPatterns.ALL,
+                Optional.of(Duration.ZERO),
+                0,
+                false,
+                "",
+                new Lifespan(true, true, processes.length > 0, List.of(processes)));
+        onLoop(() -> {
+            local.adopt(
+                    List.of(new MemberEntries.Known<>(new Origin("n1", 1), "cache", entry, 0, Lifetime.WHILE_UP, 0)));
+            return true;
+        });
+    }
+
+    @Test
+    void aCrashedSidecarStillCountsAfterAnEphemeralRestartAndItsSuccessorGetsAGap() {
+        adopt(new SavedProcess(1, "pod-1", "crashed", 10));
+        pass(60, true);
+        assertThat(after(Duration.ZERO).state()).isEqualTo(ConsumerStatus.State.STOPPED);
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        awaitGap();
+        assertThat(after(Duration.ZERO).description()).isEqualTo("running (1 process)");
+    }
+
+    @Test
+    void aNewSidecarGetsAGapAfterAnEphemeralDaemonHasCrashed() {
+        adopt();
+        assertThat(pass(30, true)).contains("cache");
+        assertThat(pass(1, true)).doesNotContain("cache");
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        awaitGap();
     }
 }

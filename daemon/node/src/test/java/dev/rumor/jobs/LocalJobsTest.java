@@ -252,4 +252,97 @@ class LocalJobsTest {
         assertThat(answer.length).isLessThan(Message.QueryAnswer.MAX_BYTES);
         assertThat(JobCodec.decodeAnswers(answer).orElseThrow()).hasSize(JobCodec.MAX_JOBS);
     }
+
+    // --- processes
+
+    private JobConnection run(ClientProcess process) {
+        JobReport report = new JobReport(
+                "/jobs/web.toml",
+                "/etc/web",
+                List.of("web/"),
+                List.of(),
+                APPLIED,
+                Optional.empty(),
+                JobReport.Activity.IDLE,
+                process);
+        JobConnection connection = connect("web", PROXY, report);
+        connection.report(report, "");
+        connection.watching();
+        return connection;
+    }
+
+    private List<String> results() {
+        return List.copyOf(jobs.map(job -> job.result(_ -> true).state()).values());
+    }
+
+    @Test
+    void twoProcessesOfADurableJobAreAFindingAndOneDoesNotHideTheCrashOfTheOther() {
+        run(ClientProcess.create("pod-1", false));
+        JobConnection second = run(ClientProcess.create("pod-2", false));
+        pass(10);
+        assertThat(jobs.findings())
+                .extracting(Finding::remedy)
+                .singleElement()
+                .asString()
+                .contains("--temporary");
+
+        second.close("", true);
+        pass(10);
+        assertThat(results()).containsExactly("stopped");
+    }
+
+    @Test
+    void aTemporaryJobEndsWithItsLastProcess() {
+        List<ClientProcess> pods = List.of(ClientProcess.create("pod-1", true), ClientProcess.create("pod-2", true));
+        List<JobConnection> connections = pods.stream().map(this::run).toList();
+        pass(10);
+        assertThat(states()).containsExactly("running (2 processes)");
+        assertThat(jobs.findings()).isEmpty();
+
+        jobs.endProcess(pods.get(0).id());
+        connections.get(0).close("", true);
+        assertThat(results()).containsExactly("handled");
+
+        jobs.endProcess(pods.get(1).id());
+        connections.get(1).close("", true);
+        pass(3);
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void aCrashedTemporaryJobIsStoppedUntilItsSuccessorConnects() {
+        run(ClientProcess.create("pod-1", true)).close("", true);
+        pass(60);
+        run(ClientProcess.create("pod-2", true));
+        assertThat(results()).containsExactly("stopped");
+        run(ClientProcess.create("pod-1", true));
+        assertThat(results()).containsExactly("handled");
+    }
+
+    @Test
+    void aCrashedTemporaryJobEndsAfterTenMinutes() {
+        run(ClientProcess.create("pod-1", true)).close("", true);
+        pass(600);
+        assertThat(results()).containsExactly("stopped");
+        pass(1);
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void aTemporaryJobWhoseFileReturnsAtOnceRunsAgain() {
+        ClientProcess process = ClientProcess.create("pod-1", true);
+        JobConnection first = run(process);
+        jobs.retain("proxy", new JobFiles("/jobs", List.of(), process));
+        first.close("", true);
+        run(process);
+        pass(5);
+        assertThat(results()).containsExactly("handled");
+    }
+
+    @Test
+    void aTemporaryProcessRetiresNoDurableJob() {
+        run("web", PROXY).close("", true);
+        jobs.retain("proxy", new JobFiles("/jobs", List.of(), ClientProcess.create("pod-1", true)));
+        assertThat(names()).containsExactly("web");
+    }
 }

@@ -110,6 +110,11 @@ final class HandledBroadcaster {
                 }
                 worst = Math.max(worst, code);
                 printedLines++;
+                if (stdio.out().isPipeClosed()) {
+                    stdio.printError("the pipe is closed; stopped after line " + printedLines
+                            + ", and later lines can be stored");
+                    return ExitCode.FAILED.number();
+                }
             }
             return worst;
         } catch (RumorException e) {

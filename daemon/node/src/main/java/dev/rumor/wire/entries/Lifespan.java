@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// How long a consumer or a job counts; see `LifespanValue` in consumers.proto.
 @NullMarked
-public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeaving, List<Long> processes) {
+public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeaving, List<SavedProcess> processes) {
 
     public static final Lifespan DURABLE = new Lifespan(false, false, false, List.of());
     public static final Lifespan TEMPORARY = new Lifespan(true, false, false, List.of());
@@ -24,6 +24,11 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
         return isLeaving && processes.isEmpty();
     }
 
+    /// The processes that a new daemon without files waits for.
+    public List<SavedProcess> awaited() {
+        return processes.isEmpty() ? List.of(SavedProcess.UNLISTED) : processes;
+    }
+
     static FieldLimits addLimits(FieldLimits limits) {
         return limits.with(LifespanValue.getDescriptor(), LifespanValue.PROCESSES_FIELD_NUMBER, MAX_PROCESSES);
     }
@@ -36,12 +41,16 @@ public record Lifespan(boolean isTemporary, boolean isEphemeral, boolean isLeavi
                         .setTemporary(isTemporary)
                         .setEphemeral(isEphemeral)
                         .setLeaving(isLeaving)
-                        .addAllProcesses(processes)
+                        .addAllProcesses(
+                                processes.stream().map(SavedProcess::toProtobuf).toList())
                         .build());
     }
 
     static Lifespan of(LifespanValue value) {
         return new Lifespan(
-                value.getTemporary(), value.getEphemeral(), value.getLeaving(), List.copyOf(value.getProcessesList()));
+                value.getTemporary(),
+                value.getEphemeral(),
+                value.getLeaving(),
+                value.getProcessesList().stream().map(SavedProcess::of).toList());
     }
 }

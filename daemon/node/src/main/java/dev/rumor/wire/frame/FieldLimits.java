@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /// Limits how often each field can occur in a message.
 ///
@@ -43,7 +44,9 @@ public final class FieldLimits {
     ///
     /// @throws IOException if the bytes are not a valid message
     void check(CodedInputStream in, Descriptor type) throws IOException, MalformedException {
-        int[] limit = limits.get(type);
+        // A message without repeated fields needs no limits.
+        int[] limit = Objects.requireNonNullElseGet(
+                limits.get(type), () -> new int[type.getFields().size()]);
         int[] counts = new int[limit.length];
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));

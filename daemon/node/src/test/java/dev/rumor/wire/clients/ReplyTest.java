@@ -191,7 +191,9 @@ class ReplyTest {
                 result(106, JobOperations.AWAIT, handling.consumers()),
                 result(107, JobOperations.RETAIN, true),
                 result(108, JobOperations.RESTART, new RestartRequest.Reply(false, true, "draining")),
-                result(109, JobOperations.SKIP_TURNS, List.of("n1", "n2")));
+                result(109, JobOperations.SKIP_TURNS, List.of("n1", "n2")),
+                result(110, ConsumerOperations.END_PROCESS, true),
+                result(111, ConsumerOperations.DISMISS, List.of("db")));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {

@@ -31,6 +31,7 @@ public final class Output {
 
     private final OutputStream stream;
     private long bufferedBytes;
+    private boolean isPipeClosed;
 
     Output(OutputStream stream) {
         this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
@@ -76,9 +77,15 @@ public final class Output {
         }
     }
 
-    private static RuntimeException failure(IOException e) {
+    /// Whether a write has ended with a [PipeClosedException].
+    public boolean isPipeClosed() {
+        return isPipeClosed;
+    }
+
+    private RuntimeException failure(IOException e) {
         String reason = String.valueOf(e.getMessage());
-        return reason.equals(closedPipeMessage())
+        isPipeClosed = reason.equals(closedPipeMessage());
+        return isPipeClosed
                 ? new PipeClosedException(e)
                 : RumorException.failed("cannot write to standard output: " + reason);
     }
