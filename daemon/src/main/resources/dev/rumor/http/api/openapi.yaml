@@ -746,6 +746,40 @@ paths:
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/consumers/{name}/failures:
+    delete:
+      operationId: dismissFailures
+      tags: [consumers]
+      summary: End the finding about the failed and lost records of a consumer.
+      description: |
+        Only an admin can dismiss the failures of another client. The consumer need not exist any more. The status is
+        503 if a chosen member does not answer.
+      parameters:
+        - { $ref: "#/components/parameters/consumer" }
+        - name: host
+          in: query
+          description: The name of a member, `*` for all, or empty for this node.
+          schema: { type: string, default: "" }
+      responses:
+        "200":
+          description: No chosen member has the finding any more.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [dismissed_on]
+                properties:
+                  dismissed_on:
+                    description: The members that had the finding, possibly none.
+                    type: array
+                    items: { $ref: "#/components/schemas/Name" }
+                additionalProperties: false
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/consumers/{name}/records:
     post:
       operationId: consume
@@ -758,7 +792,10 @@ paths:
         consumer was removed, so do not connect again. A lost connection or a change of rights has no such line.
 
         Each request sets the topics and the expiry, and keeps the position. The client needs the right `read` for all
-        topics. A node has at most 128 consumers, and 64 of one client.
+        topics. A node has at most 128 durable consumers, 64 of one client, and 512 processes of temporary ones.
+
+        A gap whose origin has the tag `000000` stands for records that the node cannot name: it has forgotten the
+        consumer, or the request has dropped a topic while records of that topic waited.
       parameters:
         - { $ref: "#/components/parameters/consumer" }
         - { $ref: "#/components/parameters/topics" }
@@ -770,9 +807,30 @@ paths:
           in: query
           description: The node removes the consumer after it has been stopped for this time, 1s to 36500d.
           schema: { type: string, examples: [90s, 7d] }
+        - name: temporary
+          in: query
+          description: |
+            The consumer belongs to one process. Many processes can share its name, and each gets all records. It ends
+            two seconds after the client has closed the connection, or after 30 seconds without an acknowledgement,
+            which can be empty. It excludes `expire`, and needs the cluster version 0.7.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
+        - name: process
+          in: query
+          description: |
+            The header `Rumor-Process` of the previous response, if this process connects again. It then continues
+            its consumer, or gets a gap if the node does not know the consumer.
+          schema: { $ref: "#/components/schemas/Process" }
       responses:
         "200":
           description: An endless response. The schema describes each line that is not empty.
+          headers:
+            Rumor-Consumer:
+              description: Whether this request has created the consumer, or the process of a temporary one.
+              schema: { enum: [created, continued] }
+            Rumor-Process:
+              description: The value for the parameter `process` of later requests.
+              schema: { $ref: "#/components/schemas/Process" }
           content:
             application/x-ndjson:
               schema: { $ref: "#/components/schemas/ConsumerLine" }
@@ -790,9 +848,16 @@ paths:
       description: |
         Each line needs its own acknowledgement, in the order of its origin. The status is 412 if an earlier one is
         missing, and 404 if the consumer does not exist or its newest response has not delivered the record. In both
-        cases, the ids before the refused one are acknowledged. A repeated id is ignored.
+        cases, the ids before the refused one are acknowledged. A repeated id is ignored. Only the daemon that has sent
+        a record accepts its acknowledgement.
       parameters:
         - { $ref: "#/components/parameters/consumer" }
+        - name: process
+          in: query
+          description: |
+            The header `Rumor-Process` of the response with the records. A temporary consumer needs it. The status is
+            404 if the consumer of this node has no such process.
+          schema: { $ref: "#/components/schemas/Process" }
         - name: outcome
           in: query
           description: |
@@ -808,8 +873,9 @@ paths:
           description: A text for the sender, at most 1,024 bytes. Only with the outcome `handled`.
           schema: { type: string }
       requestBody:
-        description: The fields `ack` of 1 to 1,000 lines, separated by white space.
-        required: true
+        description: |
+          The fields `ack` of 1 to 1,000 lines, separated by white space. With `process`, an empty body is a sign of
+          life.
         content:
           "*/*": {}
       responses:
@@ -844,9 +910,15 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/origin" }
         - { $ref: "#/components/parameters/number" }
+        - name: within
+          in: query
+          description: |
+            Waits up to this time, 1ms to 24h, like a broadcast with `wait=handled`. For a write of keys, it waits for
+            their jobs, and needs the right to get or set the keys.
+          schema: { type: string, examples: [500ms, 1m] }
       responses:
         "200":
-          description: The present results.
+          description: The present results, also after a wait without success. Check the field `handled`.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Handling" }
@@ -2406,6 +2478,9 @@ components:
     Ack:
       description: Only for a consumer. The id to acknowledge, which is the id of a record, or the last id of a gap.
       $ref: "#/components/schemas/Id"
+    Process:
+      type: string
+      pattern: "^[0-9a-f]{16}$"
     ConsumerLine:
       oneOf:
         - { $ref: "#/components/schemas/Record", required: [ack] }
@@ -2419,17 +2494,22 @@ components:
           additionalProperties: false
     Consumer:
       type: object
-      required: [host, name, client, topics, state, description, needs_attention]
+      required: [host, name, client, topics, state, description, needs_attention, temporary]
       properties:
         host: { $ref: "#/components/schemas/Name" }
         name: { type: string }
-        client: { type: string, description: The name of the client to which it belongs. }
+        client:
+          type: string
+          description: The name of the client to which it belongs. Empty if its processes have several clients.
         topics: { type: array, items: { type: string } }
         state:
           type: string
-          description: running, stuck, failing, stopped, or unknown if its host is silent. Later releases can add states.
+          description: >-
+            running, stuck if a record has waited for a minute, failing, stopped, or unknown if its host is silent or
+            has left. A temporary consumer has the state of its worst process. Later releases can add states.
         description: { type: string, description: The state for people., examples: [stopped for 2 h] }
         needs_attention: { type: boolean, description: "It is stuck, failing, or stopped while records wait for it." }
+        temporary: { type: boolean, description: It ends with its last process. }
         lag:
           description: The records and gaps that it has not acknowledged. Absent if its host is silent.
           $ref: "#/components/schemas/Count"
@@ -2478,7 +2558,11 @@ components:
             type: object
             required: [host, name, state, description]
             properties:
-              host: { $ref: "#/components/schemas/Name" }
+              host:
+                description: >-
+                  Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
+                  this node's list of consumers.
+                anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
               name: { type: string }
               state:
                 type: string

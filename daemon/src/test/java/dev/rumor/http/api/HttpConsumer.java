@@ -36,6 +36,15 @@ final class HttpConsumer implements AutoCloseable {
         return response;
     }
 
+    String header(String name) {
+        return response.headers().firstValue(name).orElseThrow();
+    }
+
+    /// The parameter that names this process in later requests.
+    String process() {
+        return "process=" + header("Rumor-Process");
+    }
+
     /// Null after the complete response.
     String line() throws IOException {
         return lines.readLine();

@@ -24,8 +24,14 @@ class HttpConsumersIT {
 
     private static final String RECORDS = "/v1/consumers/purge/records";
     private static final String ACK = "/v1/consumers/purge/ack";
-    private static final List<String> CHANGES =
-            List.of("POST " + RECORDS, "POST " + ACK, "DELETE /v1/consumers/purge", "POST /v1/broadcast?wait=handled");
+    private static final String FAILURES = "/v1/consumers/purge/failures";
+    private static final String TEMPORARY = "?topics=cache.*&temporary";
+    private static final List<String> CHANGES = List.of(
+            "POST " + RECORDS,
+            "POST " + ACK,
+            "DELETE /v1/consumers/purge",
+            "DELETE " + FAILURES,
+            "POST /v1/broadcast?wait=handled");
 
     @TempDir
     private Path directory;
@@ -41,6 +47,10 @@ class HttpConsumersIT {
 
     private HttpConsumer consume(Rumor node) throws Exception {
         return new HttpConsumer(http, node, "purge", "?topics=cache.*");
+    }
+
+    private HttpConsumer consume(Rumor node, String query) throws Exception {
+        return new HttpConsumer(http, node, "purge", query);
     }
 
     private static String send(Rumor node, String text) {
@@ -64,6 +74,12 @@ class HttpConsumersIT {
         return json(http.get(node, "/v1/handling/" + id))
                 .at("/consumers/0/description")
                 .asString();
+    }
+
+    private JsonNode handling(Rumor node, String id, String within) {
+        HttpResponse<String> response = http.get(node, "/v1/handling/" + id + "?within=" + within);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return json(response);
     }
 
     private static void assertRefused(HttpResponse<String> response, int status, String words) {
@@ -177,10 +193,167 @@ class HttpConsumersIT {
             acknowledge(node, "?outcome=retrying&reason=busy", id);
             assertThat(result(node, id)).isEqualTo("failing: busy");
             assertThat(consumers(node, "").toString())
-                    .contains("\"needs_attention\":true,\"lag\":1,\"expiry_ms\":7200000");
+                    .contains("\"needs_attention\":true,\"temporary\":false,\"lag\":1,\"expiry_ms\":7200000");
             acknowledge(node, "?outcome=failed&reason=broken", id);
             acknowledge(node, "", id);
             assertThat(result(node, id)).isEqualTo("failed: broken");
+        }
+    }
+
+    @Test
+    void aFailureRemainsAFindingUntilItIsDismissed() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = consume(node)) {
+            String failed = send(node, "one");
+            acknowledge(node, "?outcome=failed", purge.nextAck());
+            send(node, "two");
+            acknowledge(node, "", purge.nextAck());
+            assertThat(http.get(node, "/v1/doctor").body()).contains("has failed or lost 1 record", failed);
+
+            assertThat(http.send(node, "DELETE", FAILURES, "").body()).isEqualTo("{\"dismissed_on\":[\"n1\"]}\n");
+            assertThat(http.get(node, "/v1/doctor").body()).doesNotContain("purge");
+            assertThat(http.send(node, "DELETE", FAILURES, "").body()).isEqualTo("{\"dismissed_on\":[]}\n");
+            assertThat(result(node, failed)).isEqualTo("failed");
+        }
+    }
+
+    @Test
+    void aWaitForAStoredRecordEndsWithItsAcknowledgement() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = consume(node)) {
+            String id = send(node, "one");
+            assertThat(handling(node, id, "50ms").toString()).contains("\"handled\":false", "waiting");
+            var waiting = CompletableFuture.supplyAsync(() -> handling(node, id, "24h"), Thread::startVirtualThread);
+            acknowledge(node, "", purge.nextAck());
+            assertThat(waiting.get().get("handled").asBoolean()).isTrue();
+            assertRefused(http.get(node, "/v1/handling/" + id + "?within=25h"), 400, "24");
+            assertRefused(http.get(node, "/v1/handling/" + id + "?within=soon"), 400, "soon");
+        }
+    }
+
+    @Test
+    void eachProcessOfATemporaryConsumerGetsAllRecords() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer first = consume(node, TEMPORARY);
+                HttpConsumer second = consume(node, TEMPORARY)) {
+            assertThat(second.header("Rumor-Consumer")).isEqualTo("created");
+            assertThat(consumers(node, ""))
+                    .singleElement()
+                    .asString()
+                    .contains("running (2 processes)", "\"temporary\":true")
+                    .doesNotContain("expiry_ms");
+            String id = send(node, "one");
+            assertThat(List.of(first.nextAck(), second.nextAck())).containsOnly(id);
+            assertRefused(post(node, ACK, id), 400, "must name its process");
+            assertRefused(post(node, RECORDS, ""), 400, "is temporary");
+
+            acknowledge(node, "?" + first.process(), id);
+            assertThat(result(node, id)).isEqualTo("waiting");
+            acknowledge(node, "?" + second.process(), id);
+            assertThat(result(node, id)).isEqualTo("handled");
+        }
+    }
+
+    @Test
+    void aProcessContinuesItsTemporaryConsumerThroughARestart() throws Exception {
+        Rumor first = nodes.startDurable("n1", directory);
+        try (HttpConsumer before = consume(first, TEMPORARY)) {
+            send(first, "one");
+            acknowledge(first, "?" + before.process(), before.nextAck());
+            first.close();
+
+            Rumor second = nodes.startDurable("n1", directory);
+            String id = send(second, "two");
+            try (HttpConsumer after = consume(second, TEMPORARY + "&" + before.process())) {
+                assertThat(after.header("Rumor-Consumer")).isEqualTo("continued");
+                assertThat(after.process()).isEqualTo(before.process());
+                assertThat(after.nextAck()).isEqualTo(id);
+            }
+        }
+    }
+
+    @Test
+    void anUnknownProcessGetsAGap() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = consume(node, TEMPORARY + "&process=0123456789abcdef")) {
+            assertBeginsWithGap(node, purge, "?" + purge.process());
+        }
+    }
+
+    private void assertBeginsWithGap(Rumor node, HttpConsumer purge, String ackQuery) throws Exception {
+        assertThat(purge.header("Rumor-Consumer")).isEqualTo("created");
+        JsonNode gap = purge.next();
+        assertThat(gap.get("ack")).isEqualTo(gap.at("/gap/to"));
+        assertThat(gap.get("ack").asString()).contains("~000000/");
+        acknowledge(node, ackQuery, gap.get("ack").asString());
+
+        String id = send(node, "after the gap");
+        assertThat(purge.nextAck()).isEqualTo(id);
+        acknowledge(node, ackQuery, id);
+        assertThat(result(node, id)).isEqualTo("handled");
+    }
+
+    @Test
+    void aProgramThatNamesNoProcessGetsAGapFromTheSuccessorOfItsEphemeralDaemon() throws Exception {
+        Rumor sender = nodes.start("n1");
+        Rumor web = nodes.start("web", sender);
+        try (HttpConsumer purge = consume(web)) {
+            assertThat(purge.header("Rumor-Consumer")).isEqualTo("created");
+            await().until(() -> consumers(sender, "").size() == 1);
+            web.close();
+        }
+        String missed = send(sender, "missed");
+        assertThat(handling(sender, missed, "100ms").toString()).contains("\"handled\":false", "may be restarting");
+
+        Rumor successor = nodes.start("web", sender).ready().join();
+        try (HttpConsumer purge = consume(successor)) {
+            assertBeginsWithGap(successor, purge, "");
+        }
+    }
+
+    @Test
+    void aClosedConnectionEndsATemporaryConsumerAndFailsNoWait() throws Exception {
+        Rumor node = nodes.start("n1");
+        CompletableFuture<HttpResponse<String>> waiting;
+        try (HttpConsumer purge = consume(node, TEMPORARY)) {
+            waiting = CompletableFuture.supplyAsync(
+                    () -> post(node, "/v1/broadcast?topic=cache.pages&wait=handled&within=20s", ""),
+                    Thread::startVirtualThread);
+            purge.nextAck();
+        }
+        assertThat(waiting.get().statusCode()).as(waiting.get().body()).isEqualTo(201);
+        await().until(() -> consumers(node, "").isEmpty());
+    }
+
+    @Test
+    void anEmptyAcknowledgementIsASignOfLife() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer purge = consume(node, TEMPORARY)) {
+            String id = send(node, "one");
+            assertThat(purge.nextAck()).isEqualTo(id);
+            acknowledge(node, "?" + purge.process(), "");
+            assertThat(result(node, id)).isEqualTo("waiting");
+            assertRefused(post(node, ACK + "?process=0123456789abcdef", ""), 404, "no such process");
+        }
+    }
+
+    @Test
+    void anAcknowledgementAtTheWrongDaemonSaysSo() throws Exception {
+        Rumor right = nodes.start("n1");
+        Rumor wrong = nodes.start("n2", right).ready().join();
+        String explanation = "this is n2, and only the daemon that has sent a record accepts its acknowledgement";
+        try (HttpConsumer purge = consume(right)) {
+            send(right, "one");
+            String id = purge.nextAck();
+            assertRefused(post(wrong, ACK, id), 404, explanation);
+            assertRefused(post(wrong, ACK + "?" + purge.process(), id), 404, explanation);
+
+            try (HttpConsumer namesake = consume(wrong)) {
+                String next = send(right, "two");
+                await().until(() -> namesake.nextAck().equals(next));
+                assertRefused(post(wrong, ACK + "?" + purge.process(), next), 404, explanation);
+            }
+            assertThat(result(right, id)).isEqualTo("waiting");
         }
     }
 
@@ -219,7 +392,14 @@ class HttpConsumersIT {
         assertRefused(post(node, RECORDS + "?expire=soon", ""), 400, "such as 90s");
         assertRefused(post(node, RECORDS + "?expire=1ms", ""), 400, "must be 1 s to");
         assertRefused(post(node, RECORDS + "?from=nowhere", ""), 400, "cursor");
-        assertRefused(post(node, RECORDS + "?topic=a", ""), 400, "known parameters: expire, from, topics");
+        assertRefused(
+                post(node, RECORDS + "?topic=a", ""),
+                400,
+                "known parameters: expire, from, process, temporary, topics");
+        assertRefused(post(node, RECORDS + "?temporary&expire=1h", ""), 400, "has no 'expire'");
+        assertRefused(post(node, RECORDS + "?temporary=yes", ""), 400, "true or false");
+        assertRefused(post(node, RECORDS + "?process=7", ""), 400, "the header Rumor-Process");
+        assertRefused(post(node, RECORDS + "?process=" + "0".repeat(16), ""), 400, "the header Rumor-Process");
         assertRefused(http.get(node, RECORDS), 405, "supports only POST");
         assertRefused(post(node, "/v1/broadcast?wait=handled&within=25h", ""), 400, "24");
         assertRefused(post(node, "/v1/broadcast?wait=handle", ""), 400, "all, handled or a number");

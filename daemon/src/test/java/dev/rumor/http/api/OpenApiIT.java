@@ -19,6 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// Checks that `openapi.yaml` describes all operations of a running node, and no others.
@@ -43,7 +45,7 @@ class OpenApiIT {
     }
 
     @Test
-    void eachResponseMatchesItsDescription() throws Exception {
+    void eachResponseMatchesItsDescription(@TempDir Path directory) throws Exception {
         Rumor node = nodes.start("n1", Map.of("max-payload", "100B"));
         api = new OpenApi(http.get(node, "/openapi.yaml").body());
         await().until(() -> http.get(node, "/ready").statusCode() == 200);
@@ -59,6 +61,8 @@ class OpenApiIT {
         checkSchemas(withLargeValues);
         checkUsage(node);
         checkConsumers(node);
+        checkTemporaryConsumer(node);
+        checkSenderThatIsCutOff(directory);
         checkJobs(node);
         checkErrors(node);
         assertThat(api.checked().stream()
@@ -285,6 +289,41 @@ class OpenApiIT {
                     List.of(record.toString(), consumer.next().toString()));
         }
         checkEvents(node, "/v1/stream", "/v1/stream?contact&topics=*&from=start", 2);
+    }
+
+    private void checkTemporaryConsumer(Rumor node) throws Exception {
+        String path = "/v1/consumers/{name}";
+        try (HttpConsumer consumer = new HttpConsumer(http, node, "c", "?temporary&process=0123456789abcdef")) {
+            JsonNode gap = consumer.next();
+            api.check("POST", path + "/records", consumer.response(), List.of(gap.toString()));
+            change(node, "POST", path + "/ack", "?" + consumer.process(), "", 200);
+            change(
+                    node,
+                    "POST",
+                    path + "/ack",
+                    "?outcome=failed&" + consumer.process(),
+                    gap.get("ack").asString(),
+                    200);
+            get(node, "/v1/consumers", "/v1/consumers", 200);
+            change(node, "DELETE", path + "/failures", "", "", 200);
+            change(node, "DELETE", path + "/failures", "?host=*", "", 200);
+            change(node, "DELETE", path + "/failures", "?host=missing", "", 404);
+            change(node, "DELETE", path, "", "", 200);
+        }
+    }
+
+    private void checkSenderThatIsCutOff(Path directory) throws Exception {
+        Rumor sender = nodes.startDurable("sender", directory);
+        List<Rumor> others = new ArrayList<>();
+        for (String name : List.of("second", "third")) {
+            others.add(nodes.startDurable(name, directory, "seeds", TestNodes.address(sender)));
+        }
+        await().until(() -> TestNodes.seesCompleteCluster(sender, 3));
+        others.forEach(Rumor::close);
+        String id = sender.broadcast("news", new byte[0]).join().toString();
+        assertThat(send(sender, "GET", "/v1/handling/{origin}/{number}", "/v1/handling/" + id + "?within=100ms", "")
+                        .body())
+                .contains("\"handled\":false,\"hosts\":0", "\"host\":\"\",\"name\":\"\",\"state\":\"unknown\"");
     }
 
     private void change(Rumor node, String method, String path, String query, String body, int status) {

@@ -38,12 +38,17 @@ record ConsumerNames(OutputNames output, Path directory, Host host, Host other) 
                     .get("id")
                     .asString();
             output.command(host, "status ID", id);
+            output.command(host, "status ID --wait=handled", WITHIN, id);
             output.request("GET /v1/handling/ID", "", id);
             String path = "/v1/broadcast?topic=orders&wait=handled&within=" + TestTimeout.OPTION;
             output.addResponse("POST /v1/broadcast", host.send("POST", path, "good", BodyHandlers.ofString()));
             broadcastWithoutSuccess("with a failed consumer");
             output.command(host, "consumers");
             output.request("GET /v1/consumers", "");
+            output.command(host, "consumers dismiss", "billing");
+            output.addResponse(
+                    "DELETE /v1/consumers/NAME/failures",
+                    host.send("DELETE", "/v1/consumers/billing/failures", "", BodyHandlers.ofString()));
             output.command(host, "consumers remove", "billing");
             output.add("exit " + tail.exitCode() + " tail of a removed consumer");
         }
