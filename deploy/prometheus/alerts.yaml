@@ -368,6 +368,25 @@ groups:
             This host has not acted on some broadcasts. `rumor consumers` shows the lag and the last failure. Repair or
             start the program, or remove a consumer that is no longer needed.
 
+      # The counter starts at zero with the daemon, and can rise before the first scrape, which `increase` does not see.
+      - alert: RumorRecordsUnhandled
+        expr: |
+          (
+              increase(rumor_consumers_unhandled_records_total{outcome=~"failed|lost"}[15m]) > 0
+            or (
+                  rumor_consumers_unhandled_records_total{outcome=~"failed|lost"} > 0
+                and on (job, namespace, instance) process_uptime_seconds < 900
+            )
+          )
+          * on (job, namespace, instance) group_left (node, cluster) rumor_node_info
+        labels:
+          severity: warning
+        annotations:
+          summary: "a consumer on {{ $labels.node }} has {{ $labels.outcome }} records"
+          description: >-
+            This host will not act on some broadcasts. `rumor doctor` names the consumer for a day. Repeat the broadcasts
+            or repair the program, and run `rumor consumers dismiss`.
+
       - alert: RumorFileInvalid
         expr: |
           rumor_files_invalid

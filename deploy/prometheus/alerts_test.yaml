@@ -501,6 +501,62 @@ tests:
       - eval_time: 9m
         alertname: RumorConsumerUnhealthy
 
+  - name: a failed record is reported for 15 minutes, and a skipped one is not
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: process_uptime_seconds{job="rumor",instance="a:7500"}
+        values: 86400+60x40
+      - series: rumor_consumers_unhandled_records_total{job="rumor",instance="a:7500",outcome="failed"}
+        values: 3x9 4x30
+      - series: rumor_consumers_unhandled_records_total{job="rumor",instance="a:7500",outcome="skipped"}
+        values: 0+1x40
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: RumorRecordsUnhandled
+      - eval_time: 10m
+        alertname: RumorRecordsUnhandled
+        exp_alerts: &failed
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, outcome: failed}
+            exp_annotations:
+              summary: a consumer on n1 has failed records
+              description: &unhandled >-
+                This host will not act on some broadcasts. `rumor doctor` names the consumer for a day. Repeat the broadcasts
+                or repair the program, and run `rumor consumers dismiss`.
+      - eval_time: 23m
+        alertname: RumorRecordsUnhandled
+        exp_alerts: *failed
+      - eval_time: 26m
+        alertname: RumorRecordsUnhandled
+
+  - name: a record that is lost before the first scrape is reported, also if a restart leaves the counter unchanged
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: process_uptime_seconds{job="rumor",instance="a:7500"}
+        values: 10+60x19 10+60x20
+      - series: rumor_consumers_unhandled_records_total{job="rumor",instance="a:7500",outcome="lost"}
+        values: 1x40
+      - series: rumor_consumers_unhandled_records_total{job="rumor",instance="a:7500",outcome="failed"}
+        values: 0x40
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: RumorRecordsUnhandled
+        exp_alerts: &lost
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, outcome: lost}
+            exp_annotations:
+              summary: a consumer on n1 has lost records
+              description: *unhandled
+      - eval_time: 17m
+        alertname: RumorRecordsUnhandled
+      - eval_time: 21m
+        alertname: RumorRecordsUnhandled
+        exp_alerts: *lost
+      - eval_time: 37m
+        alertname: RumorRecordsUnhandled
+
   - name: the death of the last daemon causes an alert until a daemon returns
     interval: 1m
     input_series:
