@@ -29,6 +29,11 @@ metadata:
     app.kubernetes.io/name: rumor
     app.kubernetes.io/component: client
 spec:
+  # A consumer or a registered instance belongs to one daemon. Kubernetes allows at most one day.
+  sessionAffinity: ClientIP
+  sessionAffinityConfig:
+    clientIP:
+      timeoutSeconds: 86400
   selector:
     app.kubernetes.io/name: rumor
   ports:

@@ -16,8 +16,8 @@ spec:
   # Each pod reaches the daemon on its own node.
   internalTrafficPolicy: Local
   {{- end }}
-  {{- if $registers }}
-  # Only the daemon that has registered an instance can update or remove it. Kubernetes allows at most one day.
+  {{- if and (eq $component "client") (or $registers (eq $.Values.kind "StatefulSet")) }}
+  # A consumer or a registered instance belongs to one daemon. Kubernetes allows at most one day.
   sessionAffinity: ClientIP
   sessionAffinityConfig:
     clientIP:

@@ -113,6 +113,15 @@ class KubernetesTest {
                 .hasToString("rumor-0." + headless.getMetadata().getName() + ":7400");
     }
 
+    /// Only the daemon that has sent a record accepts its acknowledgement.
+    @Test
+    void aClientStaysWithItsDaemon() {
+        assertThat(KubernetesManifests.all(Service.class))
+                .filteredOn(each -> each.getMetadata().getName().equals("rumor-client"))
+                .extracting(each -> each.getSpec().getSessionAffinity())
+                .containsExactly("ClientIP");
+    }
+
     /// The configuration that results from the arguments of the container.
     private Config config() {
         assertThat(daemon.getArgs()).startsWith("daemon");

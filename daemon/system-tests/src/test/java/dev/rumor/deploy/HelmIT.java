@@ -62,13 +62,14 @@ class HelmIT {
         server.helm("upgrade rumor " + chart);
         server.kubectl("apply --validate=strict --kustomize " + manifests + " -n " + plain);
         assertSameContainer(server, kind, namespace, plain);
+        String services = "get services -o jsonpath={..spec.ports}{..spec.sessionAffinityConfig} -n ";
+        assertThat(server.kubectl(services + namespace)).isEqualTo(server.kubectl(services + plain));
 
         assertThat(server.helm("upgrade rumor " + chart + " --set discovery.enabled=true"))
                 .contains("https://rumor-client." + namespace + ":8500")
                 .doesNotContain("PodSecurity", "unknown field");
         server.kubectl("apply --validate=strict --kustomize " + withDiscovery(manifests, kind) + " -n " + plain);
         assertSameContainer(server, kind, namespace, plain);
-        String services = "get services -o jsonpath={..spec.ports}{..spec.sessionAffinityConfig} -n ";
         assertThat(server.kubectl(services + namespace))
                 .contains("dns-udp", "dns-tcp", "consul", "86400")
                 .isEqualTo(server.kubectl(services + plain));
