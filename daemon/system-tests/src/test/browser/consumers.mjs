@@ -76,6 +76,21 @@ await open(url, { viewport }, async page => {
   assert.equal((await cells(page, 1)).length, 5);
 });
 
+await open(url, { viewport }, async page => {
+  const common = { name: "purge", topics: ["cache.*"], needs_attention: true, temporary: true, lag: 1 };
+  const consumers = [
+    { ...common, host: "web-1", state: "failing", description: "failing: exit code 1 (no cache) (1 of 8 processes)" },
+    { ...common, host: "web-2", state: "stuck", description: "behind by 2 min", temporary: false, lag: 86 },
+    { ...common, host: "web-3", state: "unknown", description: "unknown: its daemon has left, and may be restarting", needs_attention: false, lag: undefined },
+  ];
+  await page.route(/v1\/consumers/, route => route.fulfill({ json: { consumers } }));
+  await page.keyboard.press("8");
+  await shows(page, "#consumers", "3 consumers, 2 need attention, 1 unknown");
+  assert.deepEqual((await cells(page, 2)).map(text => text.includes("temporary")), [true, false, true]);
+  assert.deepEqual(await cells(page, 4), ["failing (1 of 8 processes)", consumers[1].description, consumers[2].description]);
+  await page.screenshot({ path: `${screenshots}/consumers-temporary.png` });
+});
+
 await open(`${mixedUrl}#/consumers`, { viewport, unavailablePath: "/v1/consumers" }, async page => {
   await shows(page, "#consumers [role=alert]", /upgrade old.*other members are unknown/);
   await shows(page, "#consumers h2", "Consumers of this node");

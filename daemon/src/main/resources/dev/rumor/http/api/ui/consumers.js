@@ -22,13 +22,18 @@ const problemsFirst = (a, b) => byUrgency(a, b) || byName(a.host, b.host) || byN
 
 const Failure = ({ of }) => html`<${Foreign} text=${of.reason || "no reason"} /><p class="soft small"><${Age} time=${of.time} /></p>`;
 
-// The description of a failing consumer would repeat its last failure.
+// The description of a failing consumer would repeat its last failure. That of a temporary one ends with its processes.
+function stateOf({ state, description, temporary }) {
+  if (state !== "failing") return description;
+  return state + (temporary && description.match(/ \([^()]*\)$/)?.[0] || "");
+}
+
 const row = consumer => html`
   <tr key="${consumer.host} ${consumer.name}">
     <td><a href=${link("member", { name: consumer.host })}>${consumer.host}</a></td>
-    <td>${consumer.name}</td>
+    <td>${consumer.name}${consumer.temporary && html`<p class="soft small">temporary</p>`}</td>
     <td>${consumer.topics.map(topic => html`<span class="badge soft"><${Foreign} text=${topic || "(empty)"} /></span>`)}</td>
-    <td><span class="badge ${toneOf(consumer)}"><${Foreign} text=${consumer.state === "failing" ? "failing" : consumer.description} /></span></td>
+    <td><span class="badge ${toneOf(consumer)}"><${Foreign} text=${stateOf(consumer)} /></span></td>
     <td class="lag">${consumer.lag === undefined ? "unknown" : number.format(consumer.lag)}</td>
     <td class="last-failure">${consumer.last_failure ? html`<${Failure} of=${consumer.last_failure} />` : isUnknown(consumer) && "unknown"}</td>
   </tr>`;
