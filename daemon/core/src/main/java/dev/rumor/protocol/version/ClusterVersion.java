@@ -27,7 +27,8 @@ public record ClusterVersion(int major, int minor) implements Comparable<Cluster
     /// entries before they send them.
     public static final ClusterVersion V0_6 = new ClusterVersion(0, 6);
 
-    /// Has the directory format 7.
+    /// Adds temporary consumers and jobs, and entries of consumers and jobs that outlast their member. Has the
+    /// directory format 7.
     public static final ClusterVersion V0_7 = new ClusterVersion(0, 7);
 
     private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";
