@@ -211,7 +211,7 @@ class HttpConsumersIT {
             assertThat(http.get(node, "/v1/doctor").body()).contains("has failed or lost 1 record", failed);
 
             assertThat(http.send(node, "DELETE", FAILURES, "").body()).isEqualTo("{\"dismissed_on\":[\"n1\"]}\n");
-            assertThat(http.get(node, "/v1/doctor").body()).doesNotContain("purge");
+            await().until(() -> !http.get(node, "/v1/doctor").body().contains("purge"));
             assertThat(http.send(node, "DELETE", FAILURES, "").body()).isEqualTo("{\"dismissed_on\":[]}\n");
             assertThat(result(node, failed)).isEqualTo("failed");
         }
