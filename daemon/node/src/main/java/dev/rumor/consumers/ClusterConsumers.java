@@ -135,7 +135,7 @@ public final class ClusterConsumers<T extends ProgramEntry<T>, S> {
             List<Listed<T, S>> all = new ArrayList<>();
             for (Known<T> each : known) {
                 Map<String, S> ofHost = answers.get(each.host());
-                Optional<S> state = Optional.ofNullable(ofHost).map(states -> states.get(each.name()));
+                Optional<S> state = Optional.ofNullable(ofHost == null ? null : ofHost.get(each.name()));
                 String silence = ofHost == null
                         ? members.describeSilence(each.host())
                         : "unknown: not connected since the restart of its daemon";

@@ -38,8 +38,8 @@ public final class StatusCommand implements Callable<Integer> {
                 + "which ones have not. Exits with code 1 if the node does not know this. If the record has "
                 + "consumers, it also shows which of them have handled it.",
         "",
-        "With --wait handled, it continues the wait of broadcast or set instead, with the same summary and exit codes. With --json, "
-                + "it then prints the object of 'rumor broadcast --wait handled'.",
+        "With --wait handled, it continues the wait of broadcast or set instead, with the same summary and exit "
+                + "codes. With --json, it then prints the object of 'rumor broadcast --wait handled'.",
         "",
         "For each origin, the table shows the numbers of records as in their ids: the log begins after BEGIN, this "
                 + "node has stored everything up to STORED, and all active members have stored everything up to "

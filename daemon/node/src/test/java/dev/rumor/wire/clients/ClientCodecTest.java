@@ -261,7 +261,8 @@ class ClientCodecTest {
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
                                 + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
                                 + " scope, access, acknowledge, handling, consumers, remove_consumer, jobs,"
-                                + " await_jobs, retain_jobs, restart, skip_turns, consumer_signal, end_process and dismiss",
+                                + " await_jobs, retain_jobs, restart, skip_turns, consumer_signal,"
+                                + " end_process and dismiss",
                         0)));
     }
 

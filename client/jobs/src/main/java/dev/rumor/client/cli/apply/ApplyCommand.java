@@ -77,7 +77,8 @@ public final class ApplyCommand implements Callable<Integer> {
                         on -> beforeStart = on)
                 .flag(
                         "--temporary",
-                        "For a sidecar: end the jobs and handlers with this process. Many processes can then use their names at once.",
+                        "For a sidecar: end the jobs and handlers with this process. Many processes can then "
+                                + "use their names at once.",
                         on -> isTemporary = on)
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
                 .flag(
