@@ -464,6 +464,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @param host as in [#consumers]
     public List<String> dismissFailures(String name, String host) {
+        requireRelease07("findings about failed records");
         ClientRequest.Builder request = ClientRequest.newBuilder();
         request.getDismissBuilder().setName(Arguments.required(name, "name")).setHost(Arguments.required(host, "host"));
         return List.copyOf(

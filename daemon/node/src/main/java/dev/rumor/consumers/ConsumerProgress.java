@@ -3,6 +3,8 @@ package dev.rumor.consumers;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RecordId;
+import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.ReaderStart;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.SavedProgress;
@@ -87,6 +89,14 @@ final class ConsumerProgress {
 
     long pendingCount() {
         return pendingCount;
+    }
+
+    /// A record that the connection has got, and has not acknowledged.
+    Optional<RecordId> anyPending() {
+        return pending.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .findAny()
+                .map(each -> ApiMapper.id(each.getKey(), each.getValue().getLast().last));
     }
 
     /// The number of records and gaps that were acknowledged since the start of the node.

@@ -172,7 +172,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         dropped.read(context.node());
         return dropped.counted().thenApply(_ -> {
             dropped.close();
-            if (noteDropped(dropped, "its topics have changed")) {
+            noteDropped(dropped.last(), dropped.count(), "its topics have changed");
+            if (dropped.count() > 0) {
                 progress.lose(context.unknownOrigin(), progress.position(context.unknownOrigin()) + 1);
             }
             setEntry(changed);
@@ -190,21 +191,18 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     /// Call this before the node removes the consumer on its own.
     void noteDropped(String cause) {
-        if (backlog != null) {
-            noteDropped(backlog, cause);
-        }
+        noteDropped(progress.anyPending().or(() -> Optional.ofNullable(backlog).flatMap(Backlog::last)), lag(), cause);
     }
 
-    private boolean noteDropped(Backlog records, String cause) {
-        Optional<RecordId> last = records.last().filter(_ -> records.count() > 0);
-        last.ifPresent(id -> context.notes()
-                .failed(
-                        name,
-                        entry.client(),
-                        State.LOST,
-                        records.count(),
-                        noteFailure(id, "records were dropped: " + cause)));
-        return last.isPresent();
+    private void noteDropped(Optional<RecordId> last, long count, String cause) {
+        last.filter(_ -> count > 0)
+                .ifPresent(id -> context.notes()
+                        .failed(
+                                name,
+                                entry.client(),
+                                State.LOST,
+                                count,
+                                noteFailure(id, "records were dropped: " + cause)));
     }
 
     /// @param isNew whether this request has created the consumer

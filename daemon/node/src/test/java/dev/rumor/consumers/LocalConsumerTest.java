@@ -391,6 +391,14 @@ class LocalConsumerTest {
     }
 
     @Test
+    void theRecordsOfASilentSidecarAreLost() {
+        stream = startTemporary(ClientProcess.create("pod-1", true));
+        deliver();
+        assertThat(pass(31, true)).doesNotContain("cache");
+        assertThat(problems()).singleElement().asString().contains("'cache' has failed or lost 1 record");
+    }
+
+    @Test
     void aSidecarThatAnnouncesItsEndIsNoCrash() {
         ClientProcess sidecar = ClientProcess.create("pod-1", true);
         close(startTemporary(sidecar));

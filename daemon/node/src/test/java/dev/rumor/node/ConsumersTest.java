@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Address;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
@@ -23,11 +24,16 @@ import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -134,6 +140,42 @@ class ConsumersTest {
         node.close();
         assertThat(nodes.startDurable("n1", directory).consumers("*").join()).isEmpty();
         assertThat(directory.resolve("n1/consumers")).isEmptyDirectory();
+    }
+
+    /// A load balancer would give a second connection to another daemon.
+    @Test
+    void aClientNeedsOnlyOneConnection() throws IOException {
+        Rumor node = nodes.start("n1");
+        try (ServerSocket balancer = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            // The first connection is that of the client itself.
+            Thread.startVirtualThread(() -> IntStream.range(0, 2).forEach(_ -> forward(balancer, node)));
+            try (RumorClient client =
+                            RumorClient.connect(Address.parse("127.0.0.1:" + balancer.getLocalPort()), MINUTE);
+                    RecordConsumer purge = client.consume(PURGE)) {
+                RecordId id = send(node, "cache.pages", "one");
+                handle(purge);
+                assertThat(states(node, id)).containsExactly(State.HANDLED);
+            }
+        }
+    }
+
+    private static void forward(ServerSocket balancer, Rumor node) {
+        try {
+            Socket client = balancer.accept();
+            Socket daemon = new Socket(node.address().host(), node.address().port());
+            Thread.startVirtualThread(() -> copy(client, daemon));
+            Thread.startVirtualThread(() -> copy(daemon, client));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void copy(Socket from, Socket to) {
+        try (to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException closed) {
+            // The other direction has ended.
+        }
     }
 
     @Test

@@ -3,6 +3,11 @@ package dev.rumor.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Address;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RumorClient;
+import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,5 +119,38 @@ class JobConsumersIT {
         host.delete("jobs/purge.toml");
         host.start();
         awaitList("JOB[^\n]*\nweb [^\n]*running\n");
+    }
+
+    @Test
+    void aDisplacedHandlerContinuesWhenTheOtherProcessHasEnded() throws IOException {
+        host.write("jobs/purge.toml", "topics = ['cache.*']\nexec = 'echo by the handler'\nreply = true\n");
+        host.start();
+        awaitList(".*\nn1 +purge +cache.\\* +running.*");
+        try (RumorClient client = RumorClient.connect(Address.parse(daemon.address()), TestTimeout.LIMIT);
+                RecordConsumer _ = client.consume(ConsumerOptions.of("purge", "cache.*"))) {
+            host.awaitLog("taken over");
+        }
+        assertThat(handled("broadcast", "--topic=cache.pages", "/prices").expect(0))
+                .contains("by the handler");
+    }
+
+    @Test
+    void temporaryJobsAndHandlersOutlastACrashOfTheirProcessButNotItsEnd() throws IOException {
+        host.write("jobs/purge.toml", "topics = ['cache.*']\nexec = 'true'\n");
+        host.start(List.of(), "--temporary");
+        awaitList("JOB.*\nweb [^\n]*running\n.*\nn1 +purge +cache.\\* +running.*");
+        handled("set", "web/a", "2").expect(0);
+
+        host.process().close();
+        awaitList("JOB.*\nweb [^\n]*stopped.*\nn1 +purge +cache.\\* +stopped.*");
+        String id = host.run("broadcast", "--topic=cache.pages", "/prices")
+                .expect(0)
+                .strip();
+        host.start(List.of(), "--temporary");
+        handled("status", id).expect(0);
+        handled("set", "web/a", "3").expect(0);
+
+        host.process().stop();
+        await().untilAsserted(() -> assertThat(host.run("consumers").text()).doesNotContain("web", "purge"));
     }
 }
