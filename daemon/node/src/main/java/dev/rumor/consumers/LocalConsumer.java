@@ -376,11 +376,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     private void noteUnhandled(ConsumerAck ack, long records, long gaps) {
         Outcome.Kind kind = ack.outcome().kind();
         RecordId id = new RecordId(ack.records().first().origin(), ack.records().last());
-        // The node does not know that such a gap hides a record, so only a program that cannot deal with it has a
-        // failure.
-        boolean isHarmless =
-                kind == Outcome.Kind.HANDLED && origin(ack.records()).equals(context.unknownOrigin());
-        if (gaps > 0 && !isHarmless) {
+        if (gaps > 0) {
             context.notes()
                     .failed(
                             name,
