@@ -99,10 +99,13 @@ public final class ConsumerMessages {
     }
 
     /// @param millis 0 for none
+    public static Optional<Duration> expiry(long millis) {
+        return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    /// The expiry of a temporary consumer is zero.
     public static Optional<Duration> expiry(long millis, boolean isTemporary) {
-        return millis == 0 && !isTemporary
-                ? Optional.empty()
-                : Optional.of(Duration.ofMillis(isTemporary ? 0 : millis));
+        return isTemporary ? Optional.of(Duration.ZERO) : expiry(millis);
     }
 
     public static ConsumerStatus.State state(String label) {

@@ -23,6 +23,10 @@ public record JobFiles(String path, List<Definition> definitions, ClientProcess 
         }
     }
 
+    public JobFiles(String path, List<Definition> definitions) {
+        this(path, definitions, ClientProcess.UNKNOWN);
+    }
+
     /// Whether a durable job came from these files, and none of them defines it any more. A temporary process retires
     /// no durable job, which can belong to another program.
     public boolean lacksJob(String file, String directory) {

@@ -71,7 +71,18 @@ public record JobReport(
 
     /// For an idle job without turns.
     public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
-        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE, ClientProcess.UNKNOWN);
+        this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
+    }
+
+    public JobReport(
+            String file,
+            String directory,
+            List<String> prefixes,
+            List<String> signers,
+            Result result,
+            Optional<Pacing> pacing,
+            Activity activity) {
+        this(file, directory, prefixes, signers, result, pacing, activity, ClientProcess.UNKNOWN);
     }
 
     public JobReport with(Result newest) {
