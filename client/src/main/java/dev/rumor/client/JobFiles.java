@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param path the absolute path of a job file, or of a directory of them
 @NullMarked
-public record JobFiles(String path, List<Definition> definitions, ClientProcess process) {
+public record JobFiles(String path, List<Definition> definitions) {
 
     public static final int MAX_DEFINITIONS = 4_096;
 
@@ -23,12 +23,7 @@ public record JobFiles(String path, List<Definition> definitions, ClientProcess 
         }
     }
 
-    public JobFiles(String path, List<Definition> definitions) {
-        this(path, definitions, ClientProcess.UNKNOWN);
-    }
-
-    /// Whether a durable job came from these files, and none of them defines it any more. A temporary process retires
-    /// no durable job, which can belong to another program.
+    /// Whether a durable job came from these files, and none of them defines it any more.
     public boolean lacksJob(String file, String directory) {
         return lacks(file, each -> each.directory().equals(Optional.of(directory)));
     }
@@ -49,7 +44,6 @@ public record JobFiles(String path, List<Definition> definitions, ClientProcess 
     private boolean lacks(String file, Predicate<Definition> isSame) {
         String parent = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         return !file.isEmpty()
-                && !process.isTemporary()
                 && (file.equals(path) || parent.equals(path))
                 && definitions.stream()
                         .noneMatch(each -> each.file().equals(file) && (each.isInvalid() || isSame.test(each)));

@@ -33,8 +33,7 @@ public final class JobMessages {
                 .setBehind(job.result().isBehind())
                 .setOmitsInstances(job.result().omitsInstances())
                 .setActivity(job.activity().kind().label())
-                .setActivityText(job.activity().text())
-                .setProcess(job.process().toProtobuf());
+                .setActivityText(job.activity().text());
         job.pacing().map(JobMessages::toProtobuf).ifPresent(report::setPacing);
         job.result()
                 .installed()
@@ -94,9 +93,7 @@ public final class JobMessages {
     }
 
     static RetainJobsRequest toProtobuf(JobFiles files) {
-        RetainJobsRequest.Builder request = RetainJobsRequest.newBuilder()
-                .setPath(files.path())
-                .setProcess(files.process().toProtobuf());
+        RetainJobsRequest.Builder request = RetainJobsRequest.newBuilder().setPath(files.path());
         for (JobFiles.Definition each : files.definitions()) {
             RetainJobsRequest.Job.Builder job =
                     request.addJobsBuilder().setFile(each.file()).setHandler(each.isHandler());

@@ -20,8 +20,7 @@ public record JobReport(
         List<String> signers,
         Result result,
         Optional<Pacing> pacing,
-        Activity activity,
-        ClientProcess process) {
+        Activity activity) {
 
     /// The limit for the prefixes, and for the signers.
     public static final int MAX_ITEMS = 256;
@@ -74,22 +73,11 @@ public record JobReport(
         this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
     }
 
-    public JobReport(
-            String file,
-            String directory,
-            List<String> prefixes,
-            List<String> signers,
-            Result result,
-            Optional<Pacing> pacing,
-            Activity activity) {
-        this(file, directory, prefixes, signers, result, pacing, activity, ClientProcess.UNKNOWN);
-    }
-
     public JobReport with(Result newest) {
         return with(newest, activity);
     }
 
     public JobReport with(Result newest, Activity current) {
-        return new JobReport(file, directory, prefixes, signers, newest, pacing, current, process);
+        return new JobReport(file, directory, prefixes, signers, newest, pacing, current);
     }
 }

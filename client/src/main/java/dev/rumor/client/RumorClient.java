@@ -510,11 +510,17 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Makes the daemon forget the jobs of this client that these files no longer define. Returns false if one of them
     /// may still run, and so remains. This method is internal, and can change in any release.
-    public boolean retainJobs(JobFiles files) {
-        ClientRequest.Builder request = ClientRequest.newBuilder().setRetainJobs(JobMessages.toProtobuf(files));
+    public boolean retainJobs(JobFiles files, ClientProcess process) {
+        ClientRequest.Builder request = ClientRequest.newBuilder()
+                .setRetainJobs(JobMessages.toProtobuf(files).toBuilder().setProcess(process.toProtobuf()));
         return consumerRequest(request, AnsweredCase.RETAIN_JOBS)
                 .getRetainJobs()
                 .getComplete();
+    }
+
+    /// For a process without an id. This method is internal, and can change in any release.
+    public boolean retainJobs(JobFiles files) {
+        return retainJobs(files, ClientProcess.UNKNOWN);
     }
 
     /// Reports the step of a job that restarts its program in turns. This method is internal, and can change in any

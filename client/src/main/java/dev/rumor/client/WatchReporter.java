@@ -33,6 +33,7 @@ public final class WatchReporter implements AutoCloseable {
     private boolean isOpen;
     private volatile boolean isJob;
     private volatile @Nullable JobReport job;
+    private volatile ClientProcess process = ClientProcess.UNKNOWN;
 
     /// @param name describes the watch in a finding
     /// @param problem returns why the values are not applied, or an empty string. It is called on other threads:
@@ -106,6 +107,11 @@ public final class WatchReporter implements AutoCloseable {
         reportNow();
     }
 
+    /// Names the process of a job. Call it before [#openJob]. This method is internal, and can change in any release.
+    public void setProcess(ClientProcess own) {
+        process = own;
+    }
+
     /// Call this when the problem may have changed. It does not block.
     public void reportNow() {
         changes.release();
@@ -124,7 +130,7 @@ public final class WatchReporter implements AutoCloseable {
     private void connected(Connection opened) {
         connection = null;
         opened.awaitVersions();
-        Optional.ofNullable(job).map(JobReport::process).ifPresent(opened::requireSupport);
+        opened.requireSupport(process);
         if (!opened.isBeforeRelease05()) {
             send(opened);
             connection = opened;
@@ -152,7 +158,9 @@ public final class WatchReporter implements AutoCloseable {
                 .setName(name)
                 .setProblem(problem.get())
                 .setJob(isJob);
-        Optional.ofNullable(job).map(JobMessages::toProtobuf).ifPresent(report::setJobReport);
+        Optional.ofNullable(job)
+                .map(each -> JobMessages.toProtobuf(each).toBuilder().setProcess(process.toProtobuf()))
+                .ifPresent(report::setJobReport);
         try {
             target.send(List.of(ClientRequest.newBuilder().setWatcher(report).build()));
         } catch (IOException lost) {

@@ -137,4 +137,8 @@ public final class ClientSide {
     public static dev.rumor.proto.client.v2.JobReport encode(JobReport job) {
         return JobMessages.toProtobuf(job);
     }
+
+    public static dev.rumor.proto.client.v2.ProcessSpec encode(ClientProcess process) {
+        return process.toProtobuf();
+    }
 }

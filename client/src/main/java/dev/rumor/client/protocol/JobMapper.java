@@ -1,6 +1,5 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
@@ -43,8 +42,7 @@ public final class JobMapper {
                         report.getBehind(),
                         report.getOmitsInstances()),
                 validPacing(report.getPacing()),
-                activity(report),
-                ClientProcess.fromProtobuf(report.getProcess()));
+                activity(report));
     }
 
     private static JobReport.Activity activity(dev.rumor.proto.client.v2.JobReport report) {
@@ -109,8 +107,7 @@ public final class JobMapper {
                                 each.getFile(),
                                 Optional.of(each.getDirectory()).filter(any -> each.hasDirectory()),
                                 each.getHandler()))
-                        .toList(),
-                ClientProcess.fromProtobuf(request.getProcess()));
+                        .toList());
     }
 
     public static JobsReply toProtobuf(List<JobStatus> jobs) {

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobReport;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 public interface JobConnection {
 
     /// @param problem see [WatcherState#report]
-    void report(JobReport report, String problem);
+    void report(JobReport report, ClientProcess process, String problem);
 
     /// The node has accepted the watch of the job, which is now a gate of rollouts.
     void watching();

@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
@@ -36,5 +37,5 @@ public interface Jobs {
     CompletableFuture<List<String>> skipTurns(String service);
 
     /// See [dev.rumor.client.RumorClient#retainJobs].
-    CompletableFuture<Boolean> retain(JobFiles files);
+    CompletableFuture<Boolean> retain(JobFiles files, ClientProcess process);
 }

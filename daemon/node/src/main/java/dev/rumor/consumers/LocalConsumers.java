@@ -2,6 +2,7 @@ package dev.rumor.consumers;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
@@ -339,20 +340,20 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     // --- removals
 
     /// Removes the consumers whose job files are gone. The result is false if one may still be running.
-    public CompletableFuture<Boolean> retain(String client, JobFiles files) {
+    public CompletableFuture<Boolean> retain(String client, JobFiles files, ClientProcess sender) {
         List<CompletableFuture<Boolean>> results = new ArrayList<>();
         for (LocalConsumer each : processes()) {
             ProcessState process = each.process();
-            boolean isOwn =
-                    files.process().id() != 0 && process.id() == files.process().id();
+            boolean isOwn = sender.id() != 0 && process.id() == sender.id();
             if (each.entry().lifespan().isTemporary()) {
                 if (isOwn && !files.defines(each.entry().file(), true)) {
                     process.ending();
                 }
-            } else if (each.entry().client().equals(client)
+            } else if (!sender.isTemporary()
+                    && each.entry().client().equals(client)
                     && files.lacksHandler(each.entry().file())) {
                 // Another process can have the same path but other files, or can start before its files are there.
-                boolean isGone = !process.mayRun() || process.hasCrashed() && process.precedes(files.process());
+                boolean isGone = !process.mayRun() || process.hasCrashed() && process.precedes(sender);
                 results.add(
                         isGone && (isOwn || each.lag() == 0)
                                 ? forget(each, "its job file is gone").thenApply(_ -> true)

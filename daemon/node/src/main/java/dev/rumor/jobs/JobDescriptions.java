@@ -37,7 +37,7 @@ public final class JobDescriptions {
     /// The processes of a temporary job can have different paths, and its entry must not change with them.
     ///
     /// @param known the prefixes in the present entry of the job
-    static JobEntry entry(String name, JobReport report, Rights rights, List<String> known) {
+    static JobEntry entry(String name, JobReport report, boolean isTemporary, Rights rights, List<String> known) {
         JobReport.Result result = report.result();
         boolean cannotRun = result.cursor().isEmpty() && !result.failure().isEmpty();
         SortedSet<String> prefixes = new TreeSet<>();
@@ -45,7 +45,7 @@ public final class JobDescriptions {
         known.stream()
                 .filter(each -> cannotRun || report.prefixes().stream().anyMatch(each::startsWith))
                 .forEach(prefixes::add);
-        boolean isTemporary = report.process().isTemporary();
+
         String file = isTemporary ? report.file().substring(report.file().lastIndexOf('/') + 1) : report.file();
         return new JobEntry(
                 MalformedException.printable(name, MAX_NAME_CHARACTERS),

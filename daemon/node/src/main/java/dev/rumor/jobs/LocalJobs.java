@@ -3,6 +3,7 @@ package dev.rumor.jobs;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
@@ -219,10 +220,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                         "start 'rumor apply' or read its log, or retire the job with: rumor consumers remove "
                                 + shellWord(JobStatus.PREFIX + each.entry().name()) + " --host " + self));
         Stream<Finding> surplus = connections.stream()
-                .filter(each -> isLoaded
-                        && each.report != null
-                        && each.job == null
-                        && !each.report.process().isTemporary())
+                .filter(each -> isLoaded && each.report != null && each.job == null && !each.process.isTemporary())
                 .map(each -> finding(
                         MalformedException.quote(each.name),
                         "no command waits for it, because a node remembers at most " + JobCodec.MAX_JOBS + " jobs",
@@ -279,19 +277,19 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
     }
 
     /// Removes the stopped jobs of a client whose files are gone. The result is false if one may still be running.
-    public synchronized CompletableFuture<Boolean> retain(String client, JobFiles files) {
+    public synchronized CompletableFuture<Boolean> retain(String client, JobFiles files, ClientProcess sender) {
         endProcess(
-                files.process().id(),
+                sender.id(),
                 job -> job.isTemporary() && !files.defines(job.entry().file(), false));
+        // A temporary process retires no durable job, which can belong to another program.
         Predicate<LocalJob> isGone = job -> !job.isTemporary()
+                && !sender.isTemporary()
                 && job.entry().client().equals(client)
                 && files.lacksJob(job.entry().file(), job.entry().directory());
         // Another process can have the same path but other files.
         drop(
                 (_, job) -> isGone.test(job)
-                        && job.processes
-                                .missing()
-                                .allMatch(each -> each.hasCrashed() && each.precedes(files.process())),
+                        && job.processes.missing().allMatch(each -> each.hasCrashed() && each.precedes(sender)),
                 "because its file no longer defines it");
         boolean isComplete = jobs.values().stream().noneMatch(isGone);
         return host.changed().thenApply(_ -> isComplete);
@@ -329,6 +327,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         private final Supplier<Rights> rights;
 
         private @Nullable JobReport report;
+        private ClientProcess process = ClientProcess.UNKNOWN;
         private String problem = "";
         private long reportNanos;
         private boolean isWatching;
@@ -355,8 +354,9 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         }
 
         @Override
-        public void report(JobReport newest, String newProblem) {
+        public void report(JobReport newest, ClientProcess sender, String newProblem) {
             synchronized (LocalJobs.this) {
+                process = sender;
                 setReport(newest);
                 hasUnreportedKeys = false;
                 problem = newProblem;
@@ -396,7 +396,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
 
         private void update() {
             JobReport current = report;
-            if (current == null || !isLoaded || current.process().isTemporary() && !mayBeTemporary()) {
+            if (current == null || !isLoaded || process.isTemporary() && !mayBeTemporary()) {
                 return;
             }
             // The node can have forgotten a silent temporary job.
@@ -404,21 +404,19 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             LocalJob own = isKnown ? job : findOrCreate(current);
             job = own;
             if (own == null) {
-                refuse(current);
+                refuse();
                 return;
             }
             JobEntry entry = JobDescriptions.entry(
-                    name, current, rights.get(), own.entry().prefixes());
+                    name,
+                    current,
+                    process.isTemporary(),
+                    rights.get(),
+                    own.entry().prefixes());
             boolean hasChanged = own.update(
                     this,
                     new LocalJob.Report(
-                            entry,
-                            current.process(),
-                            current.result(),
-                            current.activity(),
-                            problem,
-                            isWatching,
-                            reportNanos));
+                            entry, process, current.result(), current.activity(), problem, isWatching, reportNanos));
             if (hasChanged || !isKnown) {
                 // A job also runs if its node cannot write.
                 host.changed().whenComplete((_, _) -> registered.complete(null));
@@ -444,8 +442,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         }
 
         /// A durable job still runs, and has a finding.
-        private void refuse(JobReport surplus) {
-            if (surplus.process().isTemporary()) {
+        private void refuse() {
+            if (process.isTemporary()) {
                 registered.completeExceptionally(new NodeException(
                         ErrorCode.QUOTA,
                         "a node remembers at most " + JobCodec.MAX_JOBS + " jobs, and " + ConsumerOptions.MAX_TEMPORARY
@@ -459,8 +457,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         /// because it could otherwise report a success for it.
         private @Nullable LocalJob findOrCreate(JobReport first) {
             Rights client = rights.get();
-            String place =
-                    first.process().isTemporary() ? "" : first.directory().isEmpty() ? first.file() : first.directory();
+            String place = process.isTemporary() ? "" : first.directory().isEmpty() ? first.file() : first.directory();
             long ofClient = JobDescriptions.id(name, place, client.name());
             long shared = JobDescriptions.id(name, place);
             LocalJob other = jobs.get(shared);
@@ -469,13 +466,16 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                     && !other.entry().isReadableWith(client);
             long id = first.file().isEmpty() ? ~ofClient : isForeign || jobs.containsKey(ofClient) ? ofClient : shared;
             if (!jobs.containsKey(id) && jobs.size() < JobCodec.MAX_JOBS) {
-                jobs.put(id, new LocalJob(JobDescriptions.entry(name, first, client, List.of()), nanos));
+                jobs.put(
+                        id,
+                        new LocalJob(
+                                JobDescriptions.entry(name, first, process.isTemporary(), client, List.of()), nanos));
             }
             LocalJob found = jobs.get(id);
             boolean isFull = found != null
                     && found.isTemporary()
                     && found.processes.size() >= ConsumerOptions.MAX_TEMPORARY
-                    && found.processes.find(first.process().id()).isEmpty();
+                    && found.processes.find(process.id()).isEmpty();
             return isFull ? null : found;
         }
 

@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.Jobs;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
@@ -190,13 +191,13 @@ record JobRequests(ClientSession session) implements Jobs {
     }
 
     @Override
-    public CompletableFuture<Boolean> retain(JobFiles files) {
+    public CompletableFuture<Boolean> retain(JobFiles files, ClientProcess process) {
         return ask(answer -> {
             String client = rights().name();
             feature()
                     .local()
-                    .retain(client, files)
-                    .thenCombine(session.parts.consumers().local().retain(client, files), Boolean::logicalAnd)
+                    .retain(client, files, process)
+                    .thenCombine(session.parts.consumers().local().retain(client, files, process), Boolean::logicalAnd)
                     .whenComplete((isComplete, failure) -> {
                         if (failure == null) {
                             answer.succeeded(isComplete);

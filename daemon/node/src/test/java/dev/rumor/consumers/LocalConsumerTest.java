@@ -332,8 +332,9 @@ class LocalConsumerTest {
         stream = open(options, CLIENT);
         deliver();
         close(stream);
-        var files = new JobFiles("/jobs", List.of(), ClientProcess.create("pod", false));
-        onLoop(() -> local.retain("web", files)).join();
+        var files = new JobFiles("/jobs", List.of());
+        onLoop(() -> local.retain("web", files, ClientProcess.create("pod", false)))
+                .join();
         assertThat(after(Duration.ZERO).lag()).hasValue(1);
     }
 

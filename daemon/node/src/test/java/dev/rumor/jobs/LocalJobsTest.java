@@ -71,7 +71,7 @@ class LocalJobsTest {
 
     private JobConnection connect(String name, Rights rights, JobReport report) {
         JobConnection connection = jobs.connect(name, () -> rights);
-        connection.report(report, "");
+        connection.report(report, ClientProcess.UNKNOWN, "");
         return connection;
     }
 
@@ -128,7 +128,8 @@ class LocalJobsTest {
         JobConnection connection = run("web", PROXY);
         LocalJob job = jobs.map(each -> each).values().iterator().next();
         job.setInstalled(Optional.of(new JobStatus.Change(new RecordId("n1~k3f9x2", 1), Instant.EPOCH, "", false)));
-        connection.report(report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), "");
+        connection.report(
+                report("web", new Result("cursor", "", Optional.empty(), isBehind, false)), ClientProcess.UNKNOWN, "");
         if (gotKeys) {
             connection.keysSent();
         }
@@ -167,10 +168,13 @@ class LocalJobsTest {
     @Test
     void editedFilesAreNotHandledButAnOmittedInstanceIs() {
         JobConnection connection = run("web", PROXY);
-        connection.report(report("web", APPLIED), "another program has changed a file");
+        connection.report(report("web", APPLIED), ClientProcess.UNKNOWN, "another program has changed a file");
         assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("failing");
 
-        connection.report(report("web", new Result("cursor", "", Optional.empty(), false, true)), "left out n7");
+        connection.report(
+                report("web", new Result("cursor", "", Optional.empty(), false, true)),
+                ClientProcess.UNKNOWN,
+                "left out n7");
         assertThat(jobs.map(job -> job.result(_ -> true).state()).values()).containsExactly("handled");
     }
 
@@ -208,13 +212,12 @@ class LocalJobsTest {
                 List.of(
                         new JobFiles.Definition("/jobs/kept.toml", Optional.of("/etc/kept"), false),
                         new JobFiles.Definition("/jobs/invalid.toml", Optional.empty(), false),
-                        new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)),
-                ClientProcess.UNKNOWN);
+                        new JobFiles.Definition("/jobs/moved.toml", Optional.of("/srv/moved"), false)));
 
-        assertThat(jobs.retain("proxy", files).join()).isFalse();
+        assertThat(jobs.retain("proxy", files, ClientProcess.UNKNOWN).join()).isFalse();
         assertThat(names()).containsExactly("elsewhere", "foreign", "invalid", "kept", "running");
         running.close("", true);
-        assertThat(jobs.retain("proxy", files).join()).isTrue();
+        assertThat(jobs.retain("proxy", files, ClientProcess.UNKNOWN).join()).isTrue();
         assertThat(names()).doesNotContain("running");
     }
 
@@ -256,17 +259,8 @@ class LocalJobsTest {
     // --- processes
 
     private JobConnection run(ClientProcess process) {
-        JobReport report = new JobReport(
-                "/jobs/web.toml",
-                "/etc/web",
-                List.of("web/"),
-                List.of(),
-                APPLIED,
-                Optional.empty(),
-                JobReport.Activity.IDLE,
-                process);
-        JobConnection connection = connect("web", PROXY, report);
-        connection.report(report, "");
+        JobConnection connection = jobs.connect("web", () -> PROXY);
+        connection.report(report("web", APPLIED), process, "");
         connection.watching();
         return connection;
     }
@@ -332,7 +326,7 @@ class LocalJobsTest {
     void aTemporaryJobWhoseFileReturnsAtOnceRunsAgain() {
         ClientProcess process = ClientProcess.create("pod-1", true);
         JobConnection first = run(process);
-        jobs.retain("proxy", new JobFiles("/jobs", List.of(), process));
+        jobs.retain("proxy", new JobFiles("/jobs", List.of()), process);
         first.close("", true);
         run(process);
         pass(5);
@@ -342,7 +336,7 @@ class LocalJobsTest {
     @Test
     void aTemporaryProcessRetiresNoDurableJob() {
         run("web", PROXY).close("", true);
-        jobs.retain("proxy", new JobFiles("/jobs", List.of(), ClientProcess.create("pod-1", true)));
+        jobs.retain("proxy", new JobFiles("/jobs", List.of()), ClientProcess.create("pod-1", true));
         assertThat(names()).containsExactly("web");
     }
 }

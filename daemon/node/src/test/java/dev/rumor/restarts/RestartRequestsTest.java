@@ -188,9 +188,8 @@ class RestartRequestsTest {
                 List.of(),
                 JobReport.Result.NONE,
                 Optional.of(pacing()),
-                JobReport.Activity.IDLE,
-                ClientProcess.UNKNOWN);
-        jobsWith(n1, "admin").connect("job").orElseThrow().report(report, "");
+                JobReport.Activity.IDLE);
+        jobsWith(n1, "admin").connect("job").orElseThrow().report(report, ClientProcess.UNKNOWN, "");
         try (RumorClient client = TestJob.connect(n1)) {
             return client.doctor().findings().stream().map(Finding::message).toList();
         }

@@ -3,6 +3,7 @@ package dev.rumor.tcp.clients;
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.wire.clients.Reply;
@@ -30,13 +31,13 @@ final class JobHandler {
     void report(Request.Watcher report) {
         report.job().ifPresent(job -> {
             hasReported = true;
-            report(report.name(), job, report.problem());
+            report(report.name(), job, report.process(), report.problem());
         });
     }
 
-    private void report(String name, JobReport job, String problem) {
+    private void report(String name, JobReport job, ClientProcess process, String problem) {
         connection = connection.or(() -> session.jobs().connect(name));
-        connection.ifPresent(open -> open.report(job, problem));
+        connection.ifPresent(open -> open.report(job, process, problem));
     }
 
     /// A single run or a dry run is no gate, so the node does not learn of it.
@@ -44,7 +45,11 @@ final class JobHandler {
         watch.job().filter(JobWatch::isGate).ifPresent(job -> {
             awaitsBatch = true;
             if (!hasReported) {
-                report(job.name(), new JobReport("", "", job.prefixes(), List.of(), JobReport.Result.NONE), "");
+                report(
+                        job.name(),
+                        new JobReport("", "", job.prefixes(), List.of(), JobReport.Result.NONE),
+                        ClientProcess.UNKNOWN,
+                        "");
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.rumor.wire.clients;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobMessages;
@@ -51,13 +52,17 @@ final class JobOperations {
             limits -> limits.with(
                     AwaitJobsRequest.getDescriptor(), AwaitJobsRequest.KEYS_FIELD_NUMBER, JobMessages.MAX_KEYS));
 
-    static final ClientOperation<JobFiles, Boolean> RETAIN = new ClientOperation<>(
+    record Retention(JobFiles files, ClientProcess process) {}
+
+    static final ClientOperation<Retention, Boolean> RETAIN = new ClientOperation<>(
             "retain_jobs",
             "jobs_retained",
             Size.LARGE,
             ClientRequest::hasRetainJobs,
-            request -> JobMapper.fromProtobuf(request.getRetainJobs()),
-            (caller, files) -> caller.session().jobs().retain(files),
+            request -> new Retention(
+                    JobMapper.fromProtobuf(request.getRetainJobs()),
+                    ClientProcess.fromProtobuf(request.getRetainJobs().getProcess())),
+            (caller, kept) -> caller.session().jobs().retain(kept.files(), kept.process()),
             (reply, _, isComplete) -> reply.getRetainJobsBuilder().setComplete(isComplete),
             limits -> limits.with(
                     RetainJobsRequest.getDescriptor(), RetainJobsRequest.JOBS_FIELD_NUMBER, JobFiles.MAX_DEFINITIONS));
@@ -97,6 +102,7 @@ final class JobOperations {
                 report.getName(),
                 report.getProblem(),
                 report.getJob(),
-                report.hasJobReport() ? Optional.of(JobMapper.fromProtobuf(report.getJobReport())) : Optional.empty());
+                report.hasJobReport() ? Optional.of(JobMapper.fromProtobuf(report.getJobReport())) : Optional.empty(),
+                ClientProcess.fromProtobuf(report.getJobReport().getProcess()));
     }
 }

@@ -5,6 +5,7 @@ import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyAttributes;
@@ -161,7 +162,8 @@ public sealed interface Request {
     record Gate(long id, String cursor, Optional<String> failure, String output) implements Request {}
 
     /// The state of the program that applies the watch of this connection. It has no reply.
-    record Watcher(long id, String name, String problem, boolean isJob, Optional<JobReport> job) implements Request {}
+    record Watcher(long id, String name, String problem, boolean isJob, Optional<JobReport> job, ClientProcess process)
+            implements Request {}
 
     /// Write earlier values again.
     record Revert(

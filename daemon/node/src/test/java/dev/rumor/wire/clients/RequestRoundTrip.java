@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.ClientSide;
-import dev.rumor.client.JobFiles;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.SchemaRule;
@@ -93,7 +92,10 @@ public final class RequestRoundTrip {
                         .setName(watcher.name())
                         .setProblem(watcher.problem())
                         .setJob(watcher.isJob());
-                watcher.job().ifPresent(job -> request.getWatcherBuilder().setJobReport(ClientSide.encode(job)));
+                watcher.job()
+                        .ifPresent(job -> request.getWatcherBuilder()
+                                .setJobReport(ClientSide.encode(job).toBuilder()
+                                        .setProcess(ClientSide.encode(watcher.process()))));
             }
             case Request.Scope scope -> request.setScope(ClientSide.encode(scope.scope()));
             case Request.Gate gate ->
@@ -132,7 +134,9 @@ public final class RequestRoundTrip {
                 request.setAcknowledge(ClientSide.encode(
                         acks.consumer(), acks.process(), acks.connection(), acks.batch(), acks.awaitsSave()));
             case RestartRequest step -> request.setRestart(ClientSide.encode(step));
-            case JobFiles files -> request.setRetainJobs(ClientSide.encode(files));
+            case JobOperations.Retention kept ->
+                request.setRetainJobs(
+                        ClientSide.encode(kept.files()).toBuilder().setProcess(ClientSide.encode(kept.process())));
             case RolloutCall call -> request.setRollout(ClientSide.encode(call));
             default -> throw new AssertionError("add a case for " + arguments.getClass());
         }

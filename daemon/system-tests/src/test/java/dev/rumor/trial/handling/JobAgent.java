@@ -69,6 +69,7 @@ final class JobAgent extends Agent {
     }
 
     private void report(JobReport.Result result) {
+        reporter.setProcess(process);
         reporter.describeJob(new JobReport(
                 "/jobs/" + name + ".toml",
                 "/live/" + name,
@@ -76,8 +77,7 @@ final class JobAgent extends Agent {
                 List.of(),
                 result,
                 Optional.empty(),
-                JobReport.Activity.IDLE,
-                process));
+                JobReport.Activity.IDLE));
     }
 
     @Override

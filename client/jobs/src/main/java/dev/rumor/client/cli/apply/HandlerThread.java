@@ -42,7 +42,7 @@ final class HandlerThread {
         this.process = sidecar.process();
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
-        thread = new Thread(() -> repeat(new ProblemReport(name, Optional.empty(), node), earlier), "rumor-handler");
+        thread = new Thread(() -> repeat(new ProblemReport(name, Optional.empty(), sidecar), earlier), "rumor-handler");
         thread.setDaemon(true);
         thread.start();
     }

@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.apply;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.watch.KeyState;
@@ -70,7 +69,7 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
     /// The jobs that the daemon must remember. A wrong file stands for any job, because its previous version continues.
     ///
     /// @param path as in [#read]
-    JobFiles describe(Path path, ClientProcess process) {
+    JobFiles describe(Path path) {
         boolean isDirectory = Files.isDirectory(path);
         String root = isDirectory ? path.toAbsolutePath().normalize().toString() : identify(path);
         return new JobFiles(
@@ -80,8 +79,7 @@ record JobList(SortedMap<String, Job> jobs, SortedMap<String, HandlerJob> handle
                                 isDirectory ? root + "/" + name + ".toml" : root,
                                 Optional.ofNullable(jobs.get(name)).map(JobList::directoryOf),
                                 handlers.containsKey(name)))
-                        .toList(),
-                process);
+                        .toList());
     }
 
     /// The path under which the daemon knows a job file. It follows from the name of the job.

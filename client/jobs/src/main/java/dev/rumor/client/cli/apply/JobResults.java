@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.apply;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.cli.watch.CommandGate;
@@ -37,7 +36,7 @@ final class JobResults {
         daemon.accept(description);
     }
 
-    static JobReport describe(Job job, List<String> prefixes, ClientProcess process) {
+    static JobReport describe(Job job, List<String> prefixes) {
         Job.Sources sources = job.sources();
         return new JobReport(
                 JobList.identify(sources.file()),
@@ -46,8 +45,7 @@ final class JobResults {
                 sources.signers(),
                 JobReport.Result.NONE,
                 job.pacing(),
-                JobReport.Activity.IDLE,
-                process);
+                JobReport.Activity.IDLE);
     }
 
     synchronized void setActivity(JobReport.Activity current) {

@@ -4,7 +4,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -26,12 +26,12 @@ final class JobRetention implements AutoCloseable {
     /// At a boot, the volume with the files can be mounted after the start.
     private static final long MOUNT_MILLIS = 30_000;
 
-    private final NodeOptions node;
+    private final Sidecar sidecar;
     private @Nullable JobFiles current;
     private @Nullable Thread thread;
 
-    JobRetention(NodeOptions node) {
-        this.node = node;
+    JobRetention(Sidecar sidecar) {
+        this.sidecar = sidecar;
     }
 
     synchronized void set(JobFiles files) {
@@ -53,8 +53,8 @@ final class JobRetention implements AutoCloseable {
     private void repeat(JobFiles files, long delayMillis) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
         for (int answers = 0; answers < MAX_ANSWERS && !Thread.currentThread().isInterrupted(); ) {
-            try (RumorClient client = node.connect()) {
-                if (client.retainJobs(files)) {
+            try (RumorClient client = sidecar.node().connect()) {
+                if (client.retainJobs(files, sidecar.process())) {
                     return;
                 }
                 answers++;

@@ -130,7 +130,8 @@ final class JobRun implements AutoCloseable {
     void follow(ClientProcess process, Runnable started) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
-        JobResults results = new JobResults(JobResults.describe(job, layers.watched(), process), reporter::describeJob);
+        reporter.setProcess(process);
+        JobResults results = new JobResults(JobResults.describe(job, layers.watched()), reporter::describeJob);
         try (reporter;
                 Reloads reloads = paced(results::setActivity).orElseGet(() -> new ReportedReloads(results, reporter));
                 KeyWatch watch = reporter.openJob(

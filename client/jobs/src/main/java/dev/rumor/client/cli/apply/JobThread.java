@@ -1,6 +1,5 @@
 package dev.rumor.client.cli.apply;
 
-import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
@@ -18,7 +17,7 @@ final class JobThread {
 
     final Job job;
     private final NodeOptions node;
-    private final ClientProcess process;
+    private final Sidecar sidecar;
     private final ProgramLocks locks;
     private final Consumer<String> log;
     private final Thread thread;
@@ -29,7 +28,7 @@ final class JobThread {
     JobThread(Job job, @Nullable JobThread predecessor, Sidecar sidecar, ProgramLocks locks, Consumer<String> log) {
         this.job = job;
         this.node = sidecar.node();
-        this.process = sidecar.process();
+        this.sidecar = sidecar;
         this.locks = locks;
         this.log = log;
         Optional<Thread> earlier = Optional.ofNullable(predecessor).map(each -> each.thread);
@@ -40,7 +39,7 @@ final class JobThread {
 
     private void repeat(Optional<Thread> predecessor) {
         ProblemReport report =
-                new ProblemReport(job.name(), Optional.of(JobResults.describe(job, fixedPrefixes(), process)), node);
+                new ProblemReport(job.name(), Optional.of(JobResults.describe(job, fixedPrefixes())), sidecar);
         try {
             if (predecessor.isPresent()) {
                 predecessor.get().join();
@@ -66,7 +65,7 @@ final class JobThread {
         try (JobRun opened = new JobRun(job, node, locks, log)) {
             run = Optional.of(opened);
             if (!isStopped) {
-                opened.follow(process, () -> report.set(""));
+                opened.follow(sidecar.process(), () -> report.set(""));
             }
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             if (!isStopped && report.set("cannot run: " + StepFailure.describe(e))) {

@@ -1,11 +1,13 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ClientProcess;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Sidecar;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,15 +24,17 @@ final class ProblemReport {
     private final String job;
     private final Optional<JobReport> description;
     private final NodeOptions node;
+    private final ClientProcess process;
     private volatile String problem = "";
     private @Nullable Thread thread;
     private Optional<KeyWatch> watch = Optional.empty();
 
     /// @param description makes the daemon remember a job that cannot run
-    ProblemReport(String job, Optional<JobReport> description, NodeOptions node) {
+    ProblemReport(String job, Optional<JobReport> description, Sidecar sidecar) {
         this.job = job;
         this.description = description;
-        this.node = node;
+        this.node = sidecar.node();
+        this.process = sidecar.process();
     }
 
     /// Returns whether the problem is new. An empty text ends the report.
@@ -72,7 +76,10 @@ final class ProblemReport {
 
     private WatchReporter newReporter() {
         WatchReporter reporter = new WatchReporter(job, () -> problem);
-        description.ifPresent(each -> reporter.describeJob(each.with(JobReport.Result.of("", problem))));
+        description.ifPresent(each -> {
+            reporter.setProcess(process);
+            reporter.describeJob(each.with(JobReport.Result.of("", problem)));
+        });
         return reporter;
     }
 

@@ -51,7 +51,7 @@ final class RunningJobs implements AutoCloseable {
         this.node = sidecar.node();
         this.log = log;
         handlers = new RunningHandlers(sidecar, log);
-        retention = new JobRetention(node);
+        retention = new JobRetention(sidecar);
         settled = new SettledJobs(list);
         update(list);
     }
@@ -165,7 +165,7 @@ final class RunningJobs implements AutoCloseable {
                 .forEach((name, job) -> threads.computeIfAbsent(
                         name, any -> new JobThread(job, before.get(name), sidecar, locks, logOf(job, log))));
         handlers.update(list);
-        retention.set(list.describe(path, sidecar.process()));
+        retention.set(list.describe(path));
         return unchanged;
     }
 
@@ -193,7 +193,7 @@ final class RunningJobs implements AutoCloseable {
             String problem = error
                     + (threads.containsKey(name) || handlers.contains(name) ? "; the previous version continues" : "");
             log.accept(problem);
-            ProblemReport report = new ProblemReport(name, Optional.empty(), node);
+            ProblemReport report = new ProblemReport(name, Optional.empty(), sidecar);
             report.set(problem);
             reports.add(report);
         });
