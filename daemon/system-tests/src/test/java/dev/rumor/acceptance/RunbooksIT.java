@@ -55,7 +55,7 @@ class RunbooksIT {
         try (SignedHost signed = new SignedHost(home)) {
             JobHost host = signed.host;
             prepareSecret(signed);
-            run(signed, "rumor access grant purger --allow 'read cache.*' > purger.token");
+            host.rumor("access", "grant", "purger", "--allow=read cache.*");
             signed.trust("ci.key", "ops.key");
             signed.startJob();
             signed.awaitJob();
