@@ -42,7 +42,7 @@ final class Replies {
         trim();
     }
 
-    /// Empty if there is none.
+    /// Returns an empty string if the record has no reply.
     String find(Origin origin, long number) {
         for (Reply each : replies) {
             if (each.first <= number && number <= each.last && each.origin.equals(origin)) {
