@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -26,9 +28,14 @@ final class ConsumerLink implements AutoCloseable {
     /// The read has the id 1.
     private static final long ACKNOWLEDGE_ID = 2;
 
+    private static final long ATTEMPT_ID = 3;
+
     private static final long SIGNAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     final Acknowledger acknowledger;
+
+    /// Identifies this connection to the daemon.
+    final long number = ThreadLocalRandom.current().nextLong() | 1;
 
     private final Connection connection;
     private final ContactChanges contact;
@@ -38,7 +45,9 @@ final class ConsumerLink implements AutoCloseable {
     private final @Nullable PendingRequests secondConnection;
 
     private Iterator<ReadEvent> events = Collections.emptyIterator();
-    private CompletableFuture<ClientReply> acknowledged = new CompletableFuture<>();
+    /// By the id of the request. One request with each id is unanswered at a time.
+    private final Map<Long, CompletableFuture<ClientReply>> unanswered = new ConcurrentHashMap<>();
+
     private volatile @Nullable RumorException failure;
 
     private long receivedBytes;
@@ -62,7 +71,6 @@ final class ConsumerLink implements AutoCloseable {
         connection.requireRelease06("consumers");
         connection.requireSupport(process);
 
-        long number = ThreadLocalRandom.current().nextLong() | 1;
         connection.start(ClientRequest.newBuilder()
                 .setRead(ConsumerMessages.toProtobuf(options, process, number, resumes)
                         .setCursorSuffixes(true)));
@@ -92,26 +100,32 @@ final class ConsumerLink implements AutoCloseable {
 
     /// One acknowledgement is unanswered at a time.
     private CompletableFuture<Boolean> acknowledge(ClientRequest.Builder request) {
-        CompletableFuture<ClientReply> reply;
-        if (secondConnection != null) {
-            reply = secondConnection.send(request, RequestLimits.MAX_WAIT);
-        } else {
-            reply = expectAcknowledgement();
-            send(request.setId(ACKNOWLEDGE_ID));
-        }
+        CompletableFuture<ClientReply> reply = secondConnection != null
+                ? secondConnection.send(request, RequestLimits.MAX_WAIT)
+                : ask(request.setId(ACKNOWLEDGE_ID));
         return reply.thenApply(each -> Connection.checkReply(each, ClientReply.AnsweredCase.ACKNOWLEDGE)
                 .getAcknowledge()
                 .getSaved());
     }
 
-    private synchronized CompletableFuture<ClientReply> expectAcknowledgement() {
-        RumorException known = failure;
-        acknowledged = known == null ? new CompletableFuture<>() : CompletableFuture.failedFuture(known);
-        return acknowledged;
+    boolean storesAttempts() {
+        return secondConnection == null;
     }
 
-    private synchronized CompletableFuture<ClientReply> lastAcknowledgement() {
-        return acknowledged;
+    Address address() {
+        return connection.address();
+    }
+
+    CompletableFuture<ClientReply> sendAttempt(ClientRequest.Builder request) {
+        return ask(request.setId(ATTEMPT_ID));
+    }
+
+    private CompletableFuture<ClientReply> ask(ClientRequest.Builder request) {
+        CompletableFuture<ClientReply> reply = new CompletableFuture<>();
+        unanswered.put(request.getId(), reply);
+        Optional.ofNullable(failure).ifPresent(reply::completeExceptionally);
+        send(request);
+        return reply;
     }
 
     private void send(ClientRequest.Builder request) {
@@ -144,8 +158,9 @@ final class ConsumerLink implements AutoCloseable {
         try {
             while (true) {
                 ClientReply reply = connection.receive(Connection.MAX_PAUSE);
-                if (reply.getId() == ACKNOWLEDGE_ID) {
-                    lastAcknowledgement().complete(reply);
+                CompletableFuture<ClientReply> asked = unanswered.remove(reply.getId());
+                if (asked != null) {
+                    asked.complete(reply);
                 } else if (!dropsHeartbeat(Connection.checkReply(reply, ClientReply.AnsweredCase.READ))) {
                     batches.accept(reply);
                     awaitRoom(reply.getSerializedSize());
@@ -197,7 +212,7 @@ final class ConsumerLink implements AutoCloseable {
         }
         connection.close();
         Optional.ofNullable(secondConnection).ifPresent(PendingRequests::close);
-        lastAcknowledgement().completeExceptionally(reason);
+        unanswered.values().forEach(each -> each.completeExceptionally(reason));
         return reason;
     }
 

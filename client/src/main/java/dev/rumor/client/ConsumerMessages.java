@@ -1,6 +1,8 @@
 package dev.rumor.client;
 
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
+import dev.rumor.proto.client.v2.AttemptReply;
+import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
@@ -47,15 +49,36 @@ public final class ConsumerMessages {
                 .setProcess(process)
                 .setConnection(connection)
                 .setAwaitSave(awaitsSave);
-        for (ConsumerAck each : batch) {
-            request.addEntriesBuilder()
-                    .setOrigin(each.records().first().origin())
-                    .setFirst(each.records().first().number())
-                    .setLast(each.records().last())
-                    .setOutcome(each.outcome().kind().label())
-                    .setText(each.outcome().text());
-        }
+        batch.forEach(each -> request.addEntries(toProtobuf(each.records(), Optional.of(each.outcome()))));
         return ClientRequest.newBuilder().setAcknowledge(request);
+    }
+
+    private static AcknowledgeRequest.Entry.Builder toProtobuf(RecordRange records, Optional<Outcome> outcome) {
+        return AcknowledgeRequest.Entry.newBuilder()
+                .setOrigin(records.first().origin())
+                .setFirst(records.first().number())
+                .setLast(records.last())
+                .setOutcome(outcome.map(each -> each.kind().label()).orElse(""))
+                .setText(outcome.map(Outcome::text).orElse(""));
+    }
+
+    static ClientRequest.Builder toProtobuf(String consumer, long process, long connection, Attempt attempt) {
+        return ClientRequest.newBuilder()
+                .setAttempt(AttemptRequest.newBuilder()
+                        .setConsumer(consumer)
+                        .setProcess(process)
+                        .setConnection(connection)
+                        .setEntry(toProtobuf(attempt.records(), attempt.outcome()))
+                        .setRunner(attempt.runner())
+                        .setNumber(attempt.number()));
+    }
+
+    static Attempt.Answer fromProtobuf(AttemptReply reply) {
+        return new Attempt.Answer(
+                parse(reply.getState(), Attempt.State.UNKNOWN),
+                reply.getNumber(),
+                reply.getReason(),
+                Duration.ofMillis(reply.getAgeMs()));
     }
 
     public static List<ConsumerResult> fromProtobuf(HandlingReply reply) {

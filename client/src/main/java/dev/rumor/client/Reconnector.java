@@ -141,10 +141,13 @@ final class Reconnector<R extends AutoCloseable> {
         }
     }
 
+    /// Where the local daemon listens now; empty if the user has named a node.
+    List<Address> localNodes() {
+        return options.credentials() == null ? List.of() : options.credentials().localNodes();
+    }
+
     private void followLocalNode() {
-        List<Address> local = options.credentials() == null
-                ? List.of()
-                : options.credentials().localNodes();
+        List<Address> local = localNodes();
         if (!nodes.containsAll(local)) {
             nodes = Stream.concat(local.stream(), nodes.stream()).distinct().toList();
             currentNode = 0;

@@ -1,12 +1,15 @@
 package dev.rumor.client;
 
 import dev.rumor.client.wire.ContactChanges;
+import dev.rumor.client.wire.RequestLimits;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ClientRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// A consumer of a daemon. A thread of its own receives and reconnects. The application takes its results in their
 /// order, so listeners and the log run on the thread that reads.
 @NullMarked
-final class RemoteConsumer implements RecordConsumer {
+final class RemoteConsumer implements RecordConsumer, Attempt.Store {
 
     private final ConsumerOptions options;
     private final ClientProcess process;
@@ -143,6 +146,37 @@ final class RemoteConsumer implements RecordConsumer {
     @Override
     public boolean flush() {
         return link.acknowledger.flush();
+    }
+
+    /// The result of a command must arrive even if its link has ended, so it can use a connection of its own.
+    @Override
+    public Attempt.Answer store(Attempt attempt, boolean begins) {
+        ConsumerLink current = link;
+        if (!current.storesAttempts()) {
+            return Attempt.Answer.of(Attempt.State.UNKNOWN);
+        }
+        ClientRequest.Builder request = ConsumerMessages.toProtobuf(
+                options.name(), process.isTemporary() ? process.id() : 0, begins ? current.number : 0, attempt);
+        try {
+            ClientReply reply =
+                    begins || !current.isBroken() ? current.sendAttempt(request).join() : sendAlone(request);
+            return ConsumerMessages.fromProtobuf(Connection.checkReply(reply, ClientReply.AnsweredCase.ATTEMPT)
+                    .getAttempt());
+        } catch (CompletionException lost) {
+            return Attempt.Answer.of(Attempt.State.UNANSWERED);
+        } catch (RumorException e) {
+            // A refused beginning also ends the link, whose reason the application then gets.
+            return Attempt.Answer.of(begins || e.isTemporary() ? Attempt.State.UNANSWERED : Attempt.State.UNKNOWN);
+        }
+    }
+
+    private ClientReply sendAlone(ClientRequest.Builder request) {
+        List<Address> local = reconnector.localNodes();
+        Address daemon = local.isEmpty() || local.contains(link.address()) ? link.address() : local.get(0);
+        try (PendingRequests alone =
+                new PendingRequests(Connection.open(daemon, connect, ClientIdentity.UNNAMED)).start()) {
+            return alone.send(request, RequestLimits.MAX_WAIT).join();
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
+import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.DiagnosisReply;
@@ -140,5 +141,10 @@ public final class ClientSide {
 
     public static dev.rumor.proto.client.v2.ProcessSpec encode(ClientProcess process) {
         return process.toProtobuf();
+    }
+
+    public static AttemptRequest encode(String consumer, long process, long connection, Attempt attempt) {
+        return ConsumerMessages.toProtobuf(consumer, process, connection, attempt)
+                .getAttempt();
     }
 }

@@ -264,42 +264,45 @@ class ConsumerCommandsTest {
     }
 
     @Test
-    void aTakeOverStopsARunningCommand(@TempDir Path files) throws IOException {
+    void aProcessThatTakesOverWaitsForTheRunningCommand() throws IOException {
         create(n1, "busy");
-        Path script = Files.writeString(
-                files.resolve("hang"), "#!/bin/sh\necho $$ >\"$0.new\"; mv \"$0.new\" \"$0.pid\"; exec sleep 600\n");
-        assertThat(script.toFile().setExecutable(true)).isTrue();
-        RunningCommand older = start(n1, "tail --consumer busy --topic busy --exec " + script);
-        broadcast("busy", "x");
-        await().until(() -> Files.exists(files.resolve("hang.pid")));
-        long pid = Long.parseLong(Files.readString(files.resolve("hang.pid")).strip());
+        String tail = "tail --consumer busy --topic busy --exec";
+        String command = "cd '" + home + "'; cat >>steps; until [ -e go ]; do sleep 0.1; done; printf . >>steps";
+        RunningCommand older = start(n1, tail, command);
+        String first = broadcast("busy", "a");
+        broadcast("busy", "b");
+        await().untilAsserted(() -> assertThat(home.resolve("steps")).hasContent("a"));
 
-        assertThat(run(n1, "tail --consumer busy --topic busy --limit 1").out()).isEqualTo("x\n");
+        RunningCommand newer = start(n1, tail.replace("--exec", "--limit 1 --exec"), command);
+        newer.awaitErr("waiting for the command of an earlier process");
+        Files.createFile(home.resolve("go"));
 
         assertThat(older.result().err()).contains("newer connection");
         assertThat(older.result().code()).isEqualTo(1);
-        await().until(() ->
-                ProcessHandle.of(pid).flatMap(each -> each.info().command()).isEmpty());
+        assertThat(newer.result().code()).isZero();
+        assertThat(home.resolve("steps")).hasContent("a.b.");
+        awaitStatus(first, "handled on 1 of 1 hosts");
     }
 
     @Test
-    void aCommandThatASignalHasStoppedIsNeitherHandledNorFailed() throws Exception {
+    void aCommandThatASecondSignalHasStoppedHasUsedItsAttempt() throws Exception {
         create(n1, "signal");
         broadcast("signal", "first");
         String second = broadcast("signal", "second");
+
         Result result = stopInSecondRecord("signal", "--consumer", "signal");
-        assertThat(result).isEqualTo(new Result(0, "", ""));
-        awaitStatus(second, "n1  signal  stopped");
-        assertThat(run(n1, "tail --consumer signal --topic signal --limit 1").out())
-                .isEqualTo("second\n");
+
+        assertThat(result.code()).isZero();
+        awaitStatus(second, "n1  signal  failed: interrupted");
     }
 
     @Test
     void withoutAConsumerTheCursorFollowsTheLastHandledRecord() throws Exception {
         broadcast("cursor", "first");
         broadcast("cursor", "second");
-        String cursor =
-                stopInSecondRecord("cursor", "--from", "start").err().replace("to continue from here, use --from ", "");
+        String cursor = stopInSecondRecord("cursor", "--from", "start")
+                .err()
+                .replaceFirst("(?s).*to continue from here, use --from ", "");
         assertThat(run(n1, "read --topic cursor --after " + cursor.strip()).out())
                 .isEqualTo("second\n");
     }
@@ -319,6 +322,8 @@ class ConsumerCommandsTest {
         try {
             await().untilAsserted(() ->
                     assertThat(home.resolve("node")).hasContent(n1.address().toString()));
+            tail.toHandle().destroy();
+            assertThat(tail.errorReader().readLine()).contains("waiting up to 45 s");
             tail.toHandle().destroy();
             return new Result(
                     tail.waitFor(),

@@ -1,5 +1,6 @@
 package dev.rumor.client.protocol;
 
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
@@ -10,11 +11,15 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
+import dev.rumor.proto.client.v2.AttemptReply;
+import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.client.v2.HandlingReply;
 import dev.rumor.proto.client.v2.ReadRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests about consumers, and encodes their replies.
@@ -47,10 +52,35 @@ public final class ConsumerMapper {
     /// @throws IllegalArgumentException with a sentence for the user
     public static List<ConsumerAck> fromProtobuf(AcknowledgeRequest request) {
         return request.getEntriesList().stream()
-                .map(each -> new ConsumerAck(
-                        new RecordRange(new RecordId(each.getOrigin(), each.getFirst()), each.getLast()),
-                        new Outcome(Outcome.Kind.parse(each.getOutcome()), each.getText())))
+                .map(each -> new ConsumerAck(records(each), outcome(each)))
                 .toList();
+    }
+
+    private static RecordRange records(AcknowledgeRequest.Entry entry) {
+        return new RecordRange(new RecordId(entry.getOrigin(), entry.getFirst()), entry.getLast());
+    }
+
+    private static Outcome outcome(AcknowledgeRequest.Entry entry) {
+        return new Outcome(Outcome.Kind.parse(entry.getOutcome()), entry.getText());
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static Attempt fromProtobuf(AttemptRequest request) {
+        AcknowledgeRequest.Entry entry = request.getEntry();
+        return new Attempt(
+                records(entry),
+                request.getRunner(),
+                request.getNumber(),
+                entry.getOutcome().isEmpty() ? Optional.empty() : Optional.of(outcome(entry)));
+    }
+
+    public static AttemptReply toProtobuf(Attempt.Answer answer) {
+        return AttemptReply.newBuilder()
+                .setState(answer.state().name().toLowerCase(Locale.ROOT))
+                .setNumber(answer.number())
+                .setReason(answer.reason())
+                .setAgeMs(answer.age().toMillis())
+                .build();
     }
 
     public static HandlingReply resultsToProtobuf(List<ConsumerResult> results) {

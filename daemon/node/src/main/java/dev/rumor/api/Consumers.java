@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
@@ -35,6 +36,11 @@ public interface Consumers {
     /// @return whether the position is on the disk; always false without `awaitsSave`
     CompletableFuture<Boolean> acknowledge(
             String name, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave);
+
+    /// Stores an attempt, and waits for the disk. The parameters and the errors are those of [#acknowledge].
+    ///
+    /// @param connection 0 unless the attempt begins
+    CompletableFuture<Attempt.Answer> attempt(String name, long process, long connection, Attempt attempt);
 
     /// Needs the right to read or write the topic. A write of keys has no consumers.
     CompletableFuture<Handling> handling(RecordId id);

@@ -91,6 +91,14 @@ final class ConsumerProgress {
         return pendingCount;
     }
 
+    boolean hasPending(Origin origin) {
+        return pending.containsKey(origin);
+    }
+
+    boolean isGapNext(Origin origin) {
+        return hasPending(origin) && pending.get(origin).getFirst().isGap;
+    }
+
     /// A record that the connection has got, and has not acknowledged.
     Optional<RecordId> anyPending() {
         return pending.entrySet().stream()

@@ -2,6 +2,7 @@ package dev.rumor.consumers;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
@@ -20,6 +21,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.entries.SavedAttempt;
 import dev.rumor.wire.entries.SavedConsumer;
 import dev.rumor.wire.entries.SavedProgress;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
@@ -73,6 +75,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     private final Context context;
     private final String name;
     private final ConsumerProgress progress;
+    private final ConsumerAttempts attempts;
     private final ConsumerSaver<SavedConsumer> saver;
     private final WaitingTime waiting = new WaitingTime();
 
@@ -113,6 +116,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         this.name = saved.name();
         this.entry = saved.entry();
         this.progress = new ConsumerProgress(saved.progress());
+        this.attempts = new ConsumerAttempts(saved.attempts());
         this.saver = new ConsumerSaver<>(context.node(), context.files()::save, this::snapshot, saved);
         this.process = new ProcessState(saved.process());
         this.lastFailure = saved.lastFailure();
@@ -150,7 +154,14 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     SavedConsumer snapshot() {
         savedVersion = progress.version();
         return new SavedConsumer(
-                name, entry, progress.save(), lastFailure, stoppedMillis, ignoresBeforeMillis, process.save());
+                name,
+                entry,
+                progress.save(),
+                lastFailure,
+                stoppedMillis,
+                ignoresBeforeMillis,
+                process.save(),
+                attempts.save());
     }
 
     // --- connections
@@ -174,6 +185,8 @@ final class LocalConsumer implements ConsumerFeed.Listener {
             dropped.close();
             noteDropped(dropped.last(), dropped.count(), "its topics have changed");
             if (dropped.count() > 0) {
+                // The gap has the same id as one for which a command may have begun.
+                attempts.drop(context.unknownOrigin());
                 progress.lose(context.unknownOrigin(), progress.position(context.unknownOrigin()) + 1);
             }
             setEntry(changed);
@@ -213,7 +226,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         process = new ProcessState(client.process());
         process.connected();
         stoppedMillis = 0;
-        isFailing = false;
+        isFailing = attempts.haveFailed() && lastFailure.isPresent();
         progress.restart();
         feed = new ConsumerFeed(context.node(), openReader(entry.topics()::matches), progress, client, isNew, this);
         saver.saveSoon();
@@ -279,6 +292,15 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         if (isReady && !(isInProcess && feed != null)) {
             process.tick();
         }
+        List<SavedAttempt> silent = isReady ? attempts.tick(now()) : List.of();
+        attempts.dropPassed(progress);
+        for (SavedAttempt each : silent) {
+            if (attempts.contains(each.origin(), each.first())) {
+                isFailing = true;
+                noteFailure(ApiMapper.id(each.origin(), each.last()), each.reason());
+                saver.saveSoon();
+            }
+        }
         closedLogs.entrySet().removeIf(each -> addGap(each.getKey(), each.getValue()));
         if (feed != null && feed.tick()) {
             closeBacklog();
@@ -326,6 +348,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         try {
             batch.forEach(this::apply);
         } finally {
+            attempts.dropPassed(progress);
             waiting.update(now(), progress.acknowledgedCount(), lag());
             if (!entry.lifespan().isTemporary()) {
                 saver.saveSoon();
@@ -337,6 +360,36 @@ final class LocalConsumer implements ConsumerFeed.Listener {
                 feed.proceed();
             }
         }
+    }
+
+    /// Returns a refusal, unless it has stored the attempt.
+    ///
+    /// @param sender 0 unless the attempt begins
+    Optional<Attempt.Answer> attempt(long sender, Attempt attempt) {
+        Origin origin = origin(attempt.records());
+        if (sender == 0) {
+            Optional<SavedAttempt> known = attempts.update(origin, attempt, now());
+            known.ifPresent(each ->
+                    attempt.outcome().ifPresent(outcome -> finish(each, new ConsumerAck(attempt.records(), outcome))));
+            return known.isPresent() ? Optional.empty() : Optional.of(Attempt.Answer.of(Attempt.State.UNKNOWN));
+        } else if (sender != connection) {
+            throw replaced();
+        }
+        return progress.isNext(
+                        origin,
+                        attempt.records().first().number(),
+                        attempt.records().last())
+                ? attempts.begin(origin, progress.isGapNext(origin), attempt, now())
+                : Optional.of(Attempt.Answer.of(Attempt.State.DONE));
+    }
+
+    /// The command can outlast the connection that has delivered its record.
+    private void finish(SavedAttempt attempt, ConsumerAck result) {
+        if (attempt.last() > progress.position(attempt.origin()) && !progress.hasPending(attempt.origin())) {
+            disconnect(new NodeException(ErrorCode.NOT_READY, "an earlier command has ended; connect again"));
+            progress.delivered(attempt.origin(), attempt.first(), attempt.last(), attempt.isGap());
+        }
+        acknowledge(0, List.of(result));
     }
 
     private void apply(ConsumerAck ack) {
@@ -390,13 +443,25 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         // A record that has failed until it was too old has failed.
         long failed = kind == Outcome.Kind.FAILED
                 ? records
-                : kind == Outcome.Kind.SKIPPED && ack.records().first().equals(retried) ? Math.min(1, records) : 0;
+                : kind == Outcome.Kind.SKIPPED && wasAttempted(ack.records()) ? Math.min(1, records) : 0;
         if (failed > 0) {
-            context.notes().failed(name, entry.client(), State.FAILED, failed, lastFailure.orElseThrow());
+            context.notes()
+                    .failed(
+                            name,
+                            entry.client(),
+                            State.FAILED,
+                            failed,
+                            lastFailure.orElseGet(
+                                    () -> noteFailure(id, ack.outcome().text())));
         }
         if (kind == Outcome.Kind.SKIPPED) {
             context.notes().skipped(records - failed);
         }
+    }
+
+    private boolean wasAttempted(RecordRange records) {
+        return records.first().equals(retried)
+                || attempts.contains(origin(records), records.first().number());
     }
 
     private ConsumerStatus.LastFailure noteFailure(RecordId id, String reason) {
@@ -419,6 +484,7 @@ final class LocalConsumer implements ConsumerFeed.Listener {
 
     void moved(Origin from, long after, Origin to) {
         progress.moved(from, after, to);
+        attempts.moved(from, after, to);
         replies.clear();
         readAgain();
     }

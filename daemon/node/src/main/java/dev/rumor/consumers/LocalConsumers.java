@@ -2,6 +2,7 @@ package dev.rumor.consumers;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
@@ -290,6 +291,34 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
     /// See [dev.rumor.api.Consumers#acknowledge].
     public CompletableFuture<Boolean> acknowledge(
             String name, ConsumerClient client, List<ConsumerAck> batch, boolean awaitsSave) {
+        LocalConsumer consumer = findOwn(name, client);
+        try {
+            consumer.acknowledge(client.connection().number(), batch);
+        } finally {
+            changed.run();
+        }
+        return awaitsSave ? save(consumer) : CompletableFuture.completedFuture(false);
+    }
+
+    /// See [dev.rumor.api.Consumers#attempt].
+    public CompletableFuture<Attempt.Answer> attempt(String name, ConsumerClient client, Attempt attempt) {
+        LocalConsumer consumer = findOwn(name, client);
+        Optional<Attempt.Answer> refusal = consumer.attempt(client.connection().number(), attempt);
+        changed.run();
+        return refusal.map(CompletableFuture::completedFuture)
+                .orElseGet(() -> save(consumer)
+                        .thenApply(
+                                isSaved -> Attempt.Answer.of(isSaved ? Attempt.State.SAVED : Attempt.State.UNSAVED)));
+    }
+
+    private static CompletableFuture<Boolean> save(LocalConsumer consumer) {
+        return consumer.saver()
+                .save()
+                .thenApply(String::isEmpty)
+                .completeOnTimeout(false, MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private LocalConsumer findOwn(String name, ConsumerClient client) {
         long process = client.process().id();
         LocalConsumer consumer = find(name, process)
                 .filter(each -> process == 0 || each.process().id() == process)
@@ -300,17 +329,7 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
             throw client.connection().number() != 0 && process == 0 ? removed(name) : unknown(name, process);
         }
         checkOwner(consumer, client.name());
-        try {
-            consumer.acknowledge(client.connection().number(), batch);
-        } finally {
-            changed.run();
-        }
-        return awaitsSave
-                ? consumer.saver()
-                        .save()
-                        .thenApply(String::isEmpty)
-                        .completeOnTimeout(false, MAX_SAVE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                : CompletableFuture.completedFuture(false);
+        return consumer;
     }
 
     private NodeException unknown(String name, long process) {
@@ -495,7 +514,8 @@ public final class LocalConsumers implements LogHolder, ConsumerRegistry.Local<C
                         Optional.empty(),
                         0,
                         since,
-                        SavedProcess.UNKNOWN));
+                        SavedProcess.UNKNOWN,
+                        List.of()));
             }
         }
         changed.run();

@@ -8,6 +8,7 @@ import dev.rumor.host.records.ReaderStart;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.SavedAttempt;
 import dev.rumor.wire.entries.SavedConsumer;
 import dev.rumor.wire.entries.SavedProgress;
 import dev.rumor.wire.frame.MalformedException;
@@ -41,9 +42,10 @@ record NewConsumer(
                         .isPresent();
     }
 
-    /// A sidecar continues after the records that its predecessor has acknowledged.
+    /// A sidecar continues after the records that its predecessor has acknowledged, and counts its attempts.
     SavedConsumer succeed(LocalConsumer predecessor) {
-        return saved(predecessor.entry(), predecessor.snapshot().progress());
+        SavedConsumer last = predecessor.snapshot();
+        return saved(predecessor.entry(), last.progress(), last.attempts());
     }
 
     SavedConsumer begin() {
@@ -74,15 +76,19 @@ record NewConsumer(
             if (beginsNow || isTrimmed) {
                 missing.put(context.unknownOrigin(), 1L);
             }
-            return saved(entry, new SavedProgress(start.position(), Map.of(), start.position(), missing, List.of()));
+            return saved(
+                    entry,
+                    new SavedProgress(start.position(), Map.of(), start.position(), missing, List.of()),
+                    List.of());
         }
         // A cursor can be ahead of this node. The consumer never gets the records in between.
         Map<Origin, Long> began = context.subscriptions().old().ends();
         start.position().forEach((origin, number) -> began.merge(origin, number, Math::max));
-        return saved(entry, new SavedProgress(start.position(), began, Map.of(), start.missing(), List.of()));
+        return saved(
+                entry, new SavedProgress(start.position(), began, Map.of(), start.missing(), List.of()), List.of());
     }
 
-    private SavedConsumer saved(ConsumerEntry entry, SavedProgress progress) {
+    private SavedConsumer saved(ConsumerEntry entry, SavedProgress progress, List<SavedAttempt> attempts) {
         return new SavedConsumer(
                 options.name(),
                 entry,
@@ -90,6 +96,7 @@ record NewConsumer(
                 Optional.empty(),
                 context.clock().getAsLong(),
                 0,
-                new ProcessState(client.process()).save());
+                new ProcessState(client.process()).save(),
+                attempts);
     }
 }

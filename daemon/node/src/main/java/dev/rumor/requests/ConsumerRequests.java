@@ -5,6 +5,7 @@ import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
@@ -112,11 +113,22 @@ record ConsumerRequests(ClientSession session) implements Consumers {
     public CompletableFuture<Boolean> acknowledge(
             String name, long process, long connection, List<ConsumerAck> batch, boolean awaitsSave) {
         return session.start(answer -> {
-            ConsumerClient client = client(
-                    new ConsumerConnection(new ClientProcess(process, "", false), connection, true), Optional::empty);
+            ConsumerClient client = client(process, connection);
             answer.runOnLoop(
                     () -> local().acknowledge(name, client, batch, awaitsSave).thenAccept(answer::succeeded));
         });
+    }
+
+    @Override
+    public CompletableFuture<Attempt.Answer> attempt(String name, long process, long connection, Attempt attempt) {
+        return session.start(answer -> {
+            ConsumerClient client = client(process, connection);
+            answer.runOnLoop(() -> local().attempt(name, client, attempt).thenAccept(answer::succeeded));
+        });
+    }
+
+    private ConsumerClient client(long process, long connection) {
+        return client(new ConsumerConnection(new ClientProcess(process, "", false), connection, true), Optional::empty);
     }
 
     @Override

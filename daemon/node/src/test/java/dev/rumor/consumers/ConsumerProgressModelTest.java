@@ -278,7 +278,8 @@ class ConsumerProgressModelTest {
         private void save() {
             note("save");
             savedUnhandled = unhandled;
-            file = new SavedConsumer("purge", ENTRY, progress.save(), Optional.empty(), 0, 0, SavedProcess.UNKNOWN)
+            file = new SavedConsumer(
+                            "purge", ENTRY, progress.save(), Optional.empty(), 0, 0, SavedProcess.UNKNOWN, List.of())
                     .encode();
             logs.forEach(log -> savedLogs.put(log, new SavedLog(List.copyOf(log.results), log.position())));
         }

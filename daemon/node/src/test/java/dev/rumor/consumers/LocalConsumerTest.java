@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerOptions;
@@ -277,6 +278,104 @@ class LocalConsumerTest {
                 .singleElement()
                 .asString()
                 .contains("--temporary");
+    }
+
+    // --- attempts
+
+    private static final ConsumerClient OTHER_CONNECTION = client("web", ClientProcess.UNKNOWN);
+
+    private ConsumerClient connect(long number) {
+        var client = new ConsumerClient(
+                "web", new ConsumerConnection(ClientProcess.UNKNOWN, number, false), false, Optional::empty);
+        stream = open(ConsumerOptions.of("purge"), client);
+        return client;
+    }
+
+    private static Attempt attempt(RecordId id, long runner, long number) {
+        return new Attempt(new RecordRange(id, id.number()), runner, number, Optional.empty());
+    }
+
+    private Attempt.Answer store(ConsumerClient client, Attempt attempt) {
+        return onLoop(() -> local.attempt("purge", client, attempt)).join();
+    }
+
+    private void awaitRecord() {
+        await().pollDelay(Duration.ZERO).until(() -> !nextBatch().isEmpty());
+    }
+
+    @Test
+    void aNewRunnerLearnsTheNumberAndTheAgeOfTheLastAttempt() {
+        ConsumerClient first = connect(1);
+        RecordId id = deliver();
+        assertThat(store(first, attempt(id, 1, 1)).state()).isEqualTo(Attempt.State.SAVED);
+        assertThat(store(first, attempt(id, 1, 1)).state()).as("repeated").isEqualTo(Attempt.State.SAVED);
+        store(OTHER_CONNECTION, attempt(id, 1, 1).ended(Outcome.retrying("broken")));
+
+        ConsumerClient second = connect(2);
+        awaitRecord();
+
+        assertThat(after(Duration.ofSeconds(3)).description()).isEqualTo("failing: broken");
+        assertThat(store(second, attempt(id, 2, 1)))
+                .isEqualTo(new Attempt.Answer(Attempt.State.OUTDATED, 1, "broken", Duration.ofSeconds(3)));
+        assertThat(store(second, attempt(id, 2, 2)).state()).isEqualTo(Attempt.State.SAVED);
+        assertThat(store(OTHER_CONNECTION, attempt(id, 1, 1).ended(Outcome.HANDLED))
+                        .state())
+                .isEqualTo(Attempt.State.UNKNOWN);
+        assertThat(result(id, PAYLOAD).state()).isEqualTo(State.FAILING);
+    }
+
+    @Test
+    void anAttemptFailsAfterTenSecondsOfSilenceInWhichTheNodeIsReady() {
+        ConsumerClient first = connect(1);
+        RecordId id = deliver();
+        store(first, attempt(id, 1, 1));
+        ConsumerClient second = connect(2);
+        awaitRecord();
+
+        pass(100, false);
+        pass(10, true);
+        store(OTHER_CONNECTION, attempt(id, 1, 1));
+        pass(10, true);
+        assertThat(store(second, attempt(id, 2, 1)).state()).isEqualTo(Attempt.State.BUSY);
+
+        assertThat(after(Duration.ZERO).description()).startsWith("failing: interrupted");
+        assertThat(store(second, attempt(id, 2, 1)).state()).isEqualTo(Attempt.State.OUTDATED);
+        assertThat(problems()).anyMatch(each -> each.contains("is failing"));
+    }
+
+    @Test
+    void theResultOfACommandCountsAfterATakeOverWhetherOrNotTheRecordWasDeliveredAgain() {
+        for (boolean isDelivered : List.of(true, false)) {
+            ConsumerClient first = connect(1);
+            RecordId id = deliver();
+            store(first, attempt(id, 1, 1));
+            ConsumerClient second = connect(2);
+            if (isDelivered) {
+                awaitRecord();
+            }
+
+            store(OTHER_CONNECTION, attempt(id, 1, 1).ended(Outcome.reply("done")));
+
+            assertThat(result(id, PAYLOAD))
+                    .extracting(Result::state, Result::reply)
+                    .containsExactly(State.HANDLED, "done");
+            assertThat(store(second, attempt(id, 2, 1)).state()).isEqualTo(Attempt.State.DONE);
+        }
+    }
+
+    @Test
+    void aSuccessorThatSkipsTheRecordStillWaitsForItsCommand() {
+        ConsumerClient first = connect(1);
+        RecordId id = deliver();
+        store(first, attempt(id, 1, 1));
+        ConsumerClient second = connect(2);
+        awaitRecord();
+        acknowledge(id, Outcome.skipped("too old"));
+        RecordId next = deliver();
+
+        assertThat(store(second, attempt(next, 2, 1)).state()).isEqualTo(Attempt.State.BUSY);
+        store(OTHER_CONNECTION, attempt(id, 1, 1).ended(Outcome.HANDLED));
+        assertThat(store(second, attempt(next, 2, 1)).state()).isEqualTo(Attempt.State.SAVED);
     }
 
     // --- changes

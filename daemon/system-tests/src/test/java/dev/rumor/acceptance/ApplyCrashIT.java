@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A job has a complete set of files after a signal at any step, and on a full disk. Needs util-linux.
 @NullMarked
@@ -113,18 +113,22 @@ class ApplyCrashIT {
         host.start(wrapper);
         host.awaitFile("paused", step);
         host.process().signal(signal);
+        if (signal.equals("TERM")) {
+            host.awaitLog("a second signal stops it");
+            host.process().signal(signal);
+        }
         host.process().exitCode();
         host.delete("pause-" + step);
     }
 
-    /// Without a daemon, the new files cannot hide a failed undo.
-    private void assertUndoWithoutDaemon() {
+    /// Without a daemon, a new installation cannot hide what the start itself does.
+    private void assertFilesWithoutDaemon(String version) {
         String node = "--node=127.0.0.1:" + DaemonProcess.freePorts(1).getFirst();
         assertThat(JobHost.execute("apply", host.path("jobs"), "--once", node, "--timeout=1ms")
                         .code())
                 .as("no connection, or no answer")
                 .isIn(3, 4);
-        assertFiles(host.home.resolve("out"), "old");
+        assertFiles(host.home.resolve("out"), version);
     }
 
     private void assertNextStartLoads(String version) throws IOException {
@@ -135,11 +139,12 @@ class ApplyCrashIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"decrypt", "check", "reload", "confirm"})
-    void theNextStartUndoesAKilledStep(String step) throws IOException {
+    @CsvSource({"decrypt, old", "check, old", "reload, new", "confirm, new"})
+    void theNextStartUndoesAKilledStepUnlessTheReloadHasBegun(String step, String version) throws IOException {
         prepareChange();
         interrupt(List.of(), step, "KILL");
-        assertUndoWithoutDaemon();
+
+        assertFilesWithoutDaemon(version);
         assertNextStartLoads("new");
     }
 
@@ -152,15 +157,18 @@ class ApplyCrashIT {
                 .until(() -> host.read("out/file0").startsWith("new"));
         host.process().close();
         host.delete("pause-check");
-        assertUndoWithoutDaemon();
+        assertFilesWithoutDaemon("old");
         assertNextStartLoads("new");
     }
 
-    @Test
-    void sigtermUndoesTheChangeAndTheNextStartReloadsTheProgram() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"check, old", "confirm, new"})
+    void aSecondSignalLeavesACompleteSetAndTheNextStartReloadsTheProgram(String step, String version)
+            throws IOException {
         prepareChange();
-        interrupt(List.of(), "confirm", "TERM");
-        assertFiles(host.home.resolve("out"), "old");
+        interrupt(List.of(), step, "TERM");
+
+        assertFiles(host.home.resolve("out"), version);
         publish("old");
         assertNextStartLoads("old");
     }

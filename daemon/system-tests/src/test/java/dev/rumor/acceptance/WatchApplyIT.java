@@ -117,21 +117,44 @@ class WatchApplyIT {
                 + "; exec >>pids; (sleep 600 & echo $!); setsid sleep 600 & echo $!; echo $$; wait'");
         await().until(() -> pids().stream().filter(WatchApplyIT::isRunning).count() == 3);
         watch.signal(signal);
+        if (signal.equals("TERM")) {
+            awaitLog("a second signal stops it");
+            watch.signal(signal);
+        }
         watch.exitCode();
         awaitEndOfChildren();
         assertThat(result()).isEmpty();
     }
 
     @Test
-    void aCommandKeepsTheTerminalAndEndsAfterCtrlC() throws IOException {
+    void aCommandKeepsTheTerminalAndEndsAfterTheSecondCtrlC() throws IOException {
         set("a", "1");
         String line = commandLine("--exec 'exec </dev/tty >>pids; sleep 600 & echo $!; echo $$; wait'");
         watch = Program.start(home, "script", "--quiet", "--command", line, "/dev/null");
         await().until(() -> pids().size() == 2);
         watch.input().write(3);
         watch.input().flush();
+        await().until(() -> watch.outputLines().toString().contains("a second signal stops it"));
+        assertThat(pids()).allMatch(WatchApplyIT::isRunning);
+        watch.input().write(3);
+        watch.input().flush();
         watch.exitCode();
         awaitEndOfChildren();
+    }
+
+    @Test
+    void sigtermLetsTheChangeFinish() throws IOException {
+        set("a", "1");
+        start("--halt-on-failure 1 --exec 'echo $$ >pids; until [ -e go ]; do sleep 0.1; done'");
+        await().until(() -> !pids().isEmpty());
+
+        watch.signal("TERM");
+        awaitLog("waiting up to 45 s");
+        Files.createFile(home.resolve("go"));
+
+        assertThat(watch.exitCode()).isEqualTo(143);
+        assertThat(result()).endsWith(" ok");
+        assertThat(home.resolve("out/a")).hasContent("1");
     }
 
     @Test

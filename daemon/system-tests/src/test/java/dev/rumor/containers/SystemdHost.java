@@ -35,13 +35,22 @@ final class SystemdHost implements AutoCloseable {
 
     /// @param directory becomes `/host`
     SystemdHost(Path directory) {
+        this(directory, "none");
+    }
+
+    /// The new host shares the loopback interface of this one.
+    SystemdHost neighbour(Path directory) {
+        return new SystemdHost(directory, "container:" + id);
+    }
+
+    private SystemdHost(Path directory, String network) {
         ExternalTool.required("systemctl");
         Docker.execute(List.of("sh", "-ec", ARCHIVE_SYSTEMD, directory.toString()), Map.of());
         id = Docker.run(
                 "run",
                 "--detach",
                 "--tty",
-                "--network=none",
+                "--network=" + network,
                 "--env=container=docker",
                 // systemd mounts file systems for itself and for the sandbox of the service.
                 "--cap-add=SYS_ADMIN",

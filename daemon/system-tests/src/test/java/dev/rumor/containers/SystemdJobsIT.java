@@ -142,6 +142,53 @@ class SystemdJobsIT {
         assertThat(host.sh("systemctl is-active rumor-watch@copy || true")).isEqualTo("inactive");
     }
 
+    @Test
+    void oneBroadcastReinstallsThePackageOnceOnEachHost(@TempDir Path other) throws IOException {
+        try (SystemdHost second = host.neighbour(other)) {
+            second.awaitSystemd();
+            // The command continues after the package, as an upgrade of further packages would.
+            String handler = block("systemd.md", "upgrade.toml")
+                    .replace(".deb\"", ".deb && systemctl list-jobs --no-legend rumor-apply.service >/run/restarts\"");
+            addHandler(host, directory, handler, "RUMOR_NAME=ops-1");
+            for (String file : List.of("cluster.secret", "access")) {
+                Files.writeString(other.resolve(file), host.sh("cat /etc/rumor/" + file) + "\n");
+                second.sh("install -D /host/" + file + " /etc/rumor/" + file);
+            }
+            addHandler(
+                    second, other, handler, "RUMOR_NAME=web-1 RUMOR_LISTEN=127.0.0.1:7401 RUMOR_SEEDS=127.0.0.1:7400");
+            awaitOutput("rumor consumers | grep -c 'upgrade.*running'", "2");
+            String runner = "systemctl show --property MainPID --value rumor-apply";
+            Map<SystemdHost, String> runners = Map.of(host, host.sh(runner), second, second.sh(runner));
+
+            String recipe = DocumentationPage.read("docs/guides/systemd.md").blocks().stream()
+                    .map(each -> each.text().replace("sudo ", "").strip())
+                    .filter(each -> each.contains("--topic ops.upgrade"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(host.sh(recipe)).contains("handled on 2 of 2 hosts");
+
+            runners.forEach(
+                    (each, before) -> await().until(() -> !List.of("0", before).contains(each.sh(runner))));
+            awaitOutput("rumor consumers | grep -c 'upgrade.*running *0'", "2");
+            for (SystemdHost each : runners.keySet()) {
+                assertThat(each.sh("grep -c ' upgrade rumor' /var/log/dpkg.log"))
+                        .isEqualTo("1");
+                assertThat(each.sh("dpkg --audit; cat /run/restarts")).isEmpty();
+                assertThat(each.sh("grep -c 'ready' /var/log/rumor"))
+                        .as("starts of the daemon")
+                        .isEqualTo("2");
+            }
+        }
+    }
+
+    private static void addHandler(SystemdHost on, Path files, String handler, String settings) throws IOException {
+        Files.writeString(files.resolve("upgrade.toml"), handler);
+        on.sh(
+                "set -e; install -D /host/upgrade.toml /etc/rumor/jobs/upgrade.toml; cp /packages/rumor_*_amd64.deb /srv/rumor.deb;"
+                        + " printf '%s\\n' " + settings + " >/etc/rumor/rumor.env;"
+                        + " dpkg --force-confold --install /srv/rumor.deb; systemctl enable --now rumor-apply");
+    }
+
     /// Two jobs feed the program.
     private void addProgram() throws IOException {
         String reload = block("apply.md", "nginx.toml").replaceAll("(?s).*(reload = [^\n]*).*", "$1");

@@ -4,10 +4,12 @@ import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.watch.Handler;
 import dev.rumor.client.cli.watch.RecordHandler;
+import dev.rumor.client.cli.watch.ShellCommand;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Clock;
@@ -41,7 +43,7 @@ public final class TailCommand implements Callable<Integer> {
         "",
         "The command of --exec gets the payload on standard input, and the variables $RUMOR_ID, $RUMOR_TOPIC, "
                 + "$RUMOR_ORIGIN (the name of a member), $RUMOR_TIME and $RUMOR_ATTEMPT. A failed command is repeated, "
-                + "with pauses that grow from 1s to 1m. Later records wait for it.",
+                + "with pauses that grow from 1s to 1m. Later records wait for it. After Ctrl-C or SIGTERM, a running command gets 45s to finish.",
         ""
     };
 
@@ -100,6 +102,7 @@ public final class TailCommand implements Callable<Integer> {
         } else if (handlerOptions.replies() && !source.isNamed()) {
             throw new ParameterException(spec.commandLine(), "--reply needs --consumer");
         }
+        chosen.ifPresent(any -> ShellCommand.requireShell());
         return chosen.map(each ->
                         new RecordHandler(each, Clock.systemUTC(), RecordHandler.FIRST_PAUSE, stdio::printError))
                 .orElse(null);
@@ -155,7 +158,7 @@ public final class TailCommand implements Callable<Integer> {
                 printer.stop();
             } else {
                 source.end();
-                handler.stop();
+                GracefulStop.await(handler::stop, stdio::printError);
             }
             if (consumer instanceof UnnamedConsumer) {
                 // The reading thread then adds the records of other topics to the cursor.

@@ -1,7 +1,6 @@
 package dev.rumor.services.checks;
 
-import dev.rumor.client.text.TerminalText;
-import java.io.File;
+import dev.rumor.client.shared.GuardedProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -10,75 +9,34 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// One run of a script check, with all processes that it starts.
+/// One run of a script check, with the end of its output.
 @NullMarked
 final class ScriptProcess {
-
-    /// Leads a new process group, which also has the children whose parent has ended. The background job kills the
-    /// group when the daemon closes the pipe, so this works even after a SIGKILL of the daemon.
-    private static final String SUPERVISOR = """
-            exec 3<&0 </dev/null 2>/dev/null
-            (trap '' TERM; read -r _ <&3; kill -s KILL 0) >/dev/null &
-            trap : TERM
-            (exec "$@" 2>&1 3<&-)
-            code=$?
-            trap '' TERM
-            kill -s TERM 0
-            kill -s KILL $!
-            wait
-            exit $code
-            """;
-
-    /// Has the supervisor and the arguments. On a command line, `pgrep -f NAME` would find the supervisor, and pass.
-    private static final String VARIABLE = "RUMOR_SCRIPT";
-
-    /// Empty on macOS and in the container image.
-    private static final List<String> PREFIX = Stream.of("/usr/bin/setsid", "/bin/setsid")
-            .filter(setsid -> new File(setsid).canExecute() && new File("/bin/sh").canExecute())
-            .limit(1)
-            .flatMap(setsid -> Stream.of(setsid, "/bin/sh", "-c", "eval \"$" + VARIABLE + "\"", "rumor-check"))
-            .toList();
 
     private static final int MAX_OUTPUT_BYTES = 4096;
     private static final Duration READ_INTERVAL = Duration.ofMillis(20);
 
-    private final Process process;
+    private final GuardedProcess process;
     private byte[] tail = {};
 
-    ScriptProcess(List<String> args) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(PREFIX.isEmpty() ? args : PREFIX);
-        builder.environment().keySet().removeIf(name -> name.startsWith("RUMOR_") || name.equals("NOTIFY_SOCKET"));
-        if (!PREFIX.isEmpty()) {
-            builder.environment().put(VARIABLE, "unset " + VARIABLE + "; set -- " + quote(args) + "\n" + SUPERVISOR);
-        }
-        process = builder.redirectErrorStream(true).start();
-        if (PREFIX.isEmpty()) {
-            closeInput();
-        }
-    }
-
-    private static String quote(List<String> args) {
-        return args.stream().map(TerminalText::shellWord).collect(Collectors.joining(" "));
+    ScriptProcess(List<String> args) throws IOException, InterruptedException {
+        process = GuardedProcess.check(
+                args, all -> all.keySet().removeIf(name -> name.startsWith("RUMOR_") || name.equals("NOTIFY_SOCKET")));
     }
 
     /// Returns the exit code, or nothing after the timeout. It polls, because a read cannot be interrupted and a
     /// detached child can keep the pipe open. This also slows a script that prints without end.
     OptionalInt await(Duration timeout) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        InputStream output = process.getInputStream();
+        InputStream output = process.output();
+        OptionalInt exitCode;
         do {
-            boolean hasEnded = process.waitFor(READ_INTERVAL);
+            exitCode = process.await(READ_INTERVAL);
             keep(output.readNBytes(output.available()));
-            if (hasEnded) {
-                return OptionalInt.of(process.exitValue());
-            }
-        } while (deadline - System.nanoTime() > 0);
-        return OptionalInt.empty();
+        } while (exitCode.isEmpty() && deadline - System.nanoTime() > 0);
+        return exitCode;
     }
 
     private void keep(byte[] more) {
@@ -94,27 +52,8 @@ final class ScriptProcess {
         return new String(tail, StandardCharsets.UTF_8).strip();
     }
 
-    /// Kills a running script with its group, and the descendants that have left the group. Returns the processes
-    /// that it has found.
+    /// See [GuardedProcess#stop].
     List<ProcessHandle> kill() {
-        if (!process.isAlive()) {
-            return List.of();
-        }
-        List<ProcessHandle> tree = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
-        if (!PREFIX.isEmpty()) {
-            closeInput();
-            process.onExit().completeOnTimeout(process, 2, TimeUnit.SECONDS).join();
-        }
-        tree.forEach(ProcessHandle::destroyForcibly);
-        return tree;
-    }
-
-    private void closeInput() {
-        try {
-            process.getOutputStream().close();
-        } catch (IOException ended) {
-            // The pipe is closed already.
-        }
+        return process.stop();
     }
 }

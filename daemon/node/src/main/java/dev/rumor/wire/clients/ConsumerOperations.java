@@ -1,6 +1,7 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.api.Consumers;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.ConsumerAck;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
@@ -8,6 +9,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.SentRecord;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
+import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.ConsumersRequest;
 import dev.rumor.proto.client.v2.DismissRequest;
@@ -41,6 +43,19 @@ final class ConsumerOperations {
                     AcknowledgeRequest.getDescriptor(),
                     AcknowledgeRequest.ENTRIES_FIELD_NUMBER,
                     ConsumerAck.MAX_PER_REQUEST));
+
+    record Attempted(String consumer, long process, long connection, Attempt attempt) {}
+
+    static final ClientOperation<Attempted, Attempt.Answer> ATTEMPT = new ClientOperation<>(
+            "attempt",
+            "attempted",
+            Size.LARGE,
+            ClientRequest::hasAttempt,
+            request -> attempted(request.getAttempt()),
+            (caller, asked) -> caller.session()
+                    .consumers()
+                    .attempt(asked.consumer(), asked.process(), asked.connection(), asked.attempt()),
+            (reply, _, answer) -> reply.setAttempt(ConsumerMapper.toProtobuf(answer)));
 
     static final ClientOperation<HandlingRequest, Handling> HANDLING = new ClientOperation<>(
             "handling",
@@ -87,7 +102,8 @@ final class ConsumerOperations {
             (caller, request) -> caller.session().consumers().endProcess(request.getProcess()),
             (reply, _, _) -> reply.getEndProcessBuilder());
 
-    static final List<ClientOperation<?, ?>> ALL = List.of(ACKNOWLEDGE, HANDLING, LIST, REMOVE, DISMISS, END_PROCESS);
+    static final List<ClientOperation<?, ?>> ALL =
+            List.of(ACKNOWLEDGE, HANDLING, LIST, REMOVE, DISMISS, END_PROCESS, ATTEMPT);
 
     private ConsumerOperations() {}
 
@@ -98,6 +114,14 @@ final class ConsumerOperations {
                 request.getConnection(),
                 ConsumerMapper.fromProtobuf(request),
                 request.getAwaitSave());
+    }
+
+    private static Attempted attempted(AttemptRequest request) {
+        return new Attempted(
+                request.getConsumer(),
+                request.getProcess(),
+                request.getConnection(),
+                ConsumerMapper.fromProtobuf(request));
     }
 
     private static CompletableFuture<Handling> handling(Consumers consumers, HandlingRequest request) {

@@ -26,7 +26,8 @@ public record SavedConsumer(
         Optional<ConsumerStatus.LastFailure> lastFailure,
         long stoppedMillis,
         long ignoresBeforeMillis,
-        SavedProcess process) {
+        SavedProcess process,
+        List<SavedAttempt> attempts) {
 
     public byte[] encode() {
         ConsumerFile.Builder file = ConsumerFile.newBuilder()
@@ -46,6 +47,7 @@ public record SavedConsumer(
                         .setLast(each.last())
                         .setState(each.state().label())
                         .setReason(each.reason()));
+        attempts.forEach(each -> file.addAttempts(each.toProtobuf()));
         lastFailure.map(ConsumerMapper::toProtobuf).ifPresent(file::setLastFailure);
         return ChecksumFrame.wrap(file.build());
     }
@@ -60,6 +62,10 @@ public record SavedConsumer(
     public static SavedConsumer decode(byte[] bytes) throws IOException {
         ConsumerFile file = ConsumerFile.parseFrom(ChecksumFrame.unwrap(bytes));
         try {
+            List<SavedAttempt> attempts = new ArrayList<>();
+            for (ConsumerFile.Attempt each : file.getAttemptsList()) {
+                attempts.add(SavedAttempt.of(each));
+            }
             return new SavedConsumer(
                     ConsumerOptions.checkName(file.getName()),
                     ConsumerEntry.of(file.getEntry()),
@@ -69,7 +75,8 @@ public record SavedConsumer(
                             : Optional.empty(),
                     file.getStoppedMs(),
                     file.getIgnoresBeforeMs(),
-                    SavedProcess.of(file.getProcess()));
+                    SavedProcess.of(file.getProcess()),
+                    List.copyOf(attempts));
         } catch (MalformedException | IllegalArgumentException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }

@@ -74,10 +74,11 @@ class ScriptChecksTest {
     /// Otherwise, `pgrep -f NAME` would always find a process.
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theSupervisorDoesNotShowTheArguments() {
-        assertThat(run(shell("cat /proc/$PPID/cmdline; echo \"$RUMOR_SCRIPT\" # billing.jar"))
-                        .detail())
-                .contains("rumor-check")
+    void theGuardDoesNotShowTheArguments() {
+        String others =
+                "for each in $(cat /proc/$PPID/task/*/children); do [ $each = $$ ] || cat /proc/$each/cmdline; done";
+        assertThat(run(shell(others + "; echo \"$RUMOR_SCRIPT\" # billing.jar")).detail())
+                .contains("rumor-guard")
                 .doesNotContain("billing.jar");
     }
 

@@ -262,7 +262,7 @@ class ClientCodecTest {
                                 + " catalog, deployment, usage, forget, schema, diagnosis, doctor, watcher, backup,"
                                 + " scope, access, acknowledge, handling, consumers, remove_consumer, jobs,"
                                 + " await_jobs, retain_jobs, restart, skip_turns, consumer_signal,"
-                                + " end_process and dismiss",
+                                + " end_process, dismiss and attempt",
                         0)));
     }
 

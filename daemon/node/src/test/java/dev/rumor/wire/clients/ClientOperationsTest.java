@@ -64,13 +64,14 @@ class ClientOperationsTest {
             access backup broadcast catalog delete_schema diagnosis doctor evict faulty forget gate get history leave
             members purge read receipts revert rollout schemas scope service set_schema status usage versions watch
             watcher write acknowledge consume consumers handling remove_consumer jobs await_jobs retain_jobs
-            restart skip_turns consumer_signal dismiss end_process
+            restart skip_turns consumer_signal dismiss end_process attempt
             """;
         String replies = """
             accepted access backup catalog deployed diagnosis doctor evicted failed forgotten history history_page keys
             left members purged receipts records revert_progress reverted rollout rollouts schema_deleted
             schema_set schemas service status usage value versions written acknowledged consumer_removed consumers
             handled handling jobs job_results jobs_retained restart turns_skipped dismissed process_ended
+            attempted
             """;
 
         assertThat(FrameLabels.ofRequests()).containsExactlyInAnyOrder(requests.split("\\s+"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.api.Session;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Attempt;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
 import dev.rumor.client.BackupSummary;
@@ -193,7 +194,11 @@ class ReplyTest {
                 result(108, JobOperations.RESTART, new RestartRequest.Reply(false, true, "draining")),
                 result(109, JobOperations.SKIP_TURNS, List.of("n1", "n2")),
                 result(110, ConsumerOperations.END_PROCESS, true),
-                result(111, ConsumerOperations.DISMISS, List.of("db")));
+                result(111, ConsumerOperations.DISMISS, List.of("db")),
+                result(
+                        112,
+                        ConsumerOperations.ATTEMPT,
+                        new Attempt.Answer(Attempt.State.OUTDATED, 2, "exit", Duration.ofMillis(5))));
     }
 
     private static Stream<Reply> repliesAboutDeployments(KeyValue value) {

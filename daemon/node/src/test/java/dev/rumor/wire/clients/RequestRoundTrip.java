@@ -133,6 +133,9 @@ public final class RequestRoundTrip {
             case ConsumerOperations.Acks acks ->
                 request.setAcknowledge(ClientSide.encode(
                         acks.consumer(), acks.process(), acks.connection(), acks.batch(), acks.awaitsSave()));
+            case ConsumerOperations.Attempted asked ->
+                request.setAttempt(
+                        ClientSide.encode(asked.consumer(), asked.process(), asked.connection(), asked.attempt()));
             case RestartRequest step -> request.setRestart(ClientSide.encode(step));
             case JobOperations.Retention kept ->
                 request.setRetainJobs(

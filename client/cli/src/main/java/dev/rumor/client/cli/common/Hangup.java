@@ -4,10 +4,8 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Array;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import org.jspecify.annotations.NullMarked;
 
 /// Handles SIGHUP, with which operators ask a service to read its files again.
@@ -48,7 +46,7 @@ public final class Hangup {
             if (System.clearProperty(IGNORED_FOR_START) != null) {
                 stopIgnoring();
             }
-            install(handler);
+            Signals.handle("HUP", handler);
         } catch (ReflectiveOperationException unavailable) {
             // The signal keeps its default effect.
         }
@@ -80,22 +78,6 @@ public final class Hangup {
 
     private static Class<?> foreign(String name) throws ClassNotFoundException {
         return Class.forName("java.lang.foreign." + name);
-    }
-
-    /// Uses reflection, because the compiler's warning about `sun.misc.Signal` cannot be suppressed.
-    private static void install(Runnable handler) throws ReflectiveOperationException {
-        Class<?> signal = Class.forName("sun.misc.Signal");
-        Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
-        InvocationHandler call = (self, method, arguments) -> {
-            if (method.getDeclaringClass() == Object.class) {
-                return method.invoke(handler, arguments);
-            }
-            handler.run();
-            return null;
-        };
-        Object proxy = Proxy.newProxyInstance(Hangup.class.getClassLoader(), new Class<?>[] {handlerType}, call);
-        Object hangup = signal.getConstructor(String.class).newInstance("HUP");
-        signal.getMethod("handle", signal, handlerType).invoke(null, hangup, proxy);
     }
 
     private static boolean hasTerminal() {

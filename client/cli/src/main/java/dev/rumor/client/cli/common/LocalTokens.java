@@ -29,11 +29,15 @@ public final class LocalTokens {
         if (!ofService.isEmpty()) {
             search(ofService, found);
         }
-        String ofUser = environment.getOrDefault("XDG_STATE_HOME", "");
-        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
-        search((ofUser.startsWith("/") ? ofUser : home + "/.local/state") + "/rumor", found);
+        search(stateHome(environment) + "/rumor", found);
         search("/var/lib/rumor", found);
         return found;
+    }
+
+    public static String stateHome(Map<String, String> environment) {
+        String ofUser = environment.getOrDefault("XDG_STATE_HOME", "");
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        return ofUser.startsWith("/") ? ofUser : home + "/.local/state";
     }
 
     private static void search(String directory, List<Token> found) {

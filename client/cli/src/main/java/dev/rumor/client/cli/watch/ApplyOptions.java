@@ -3,8 +3,10 @@ package dev.rumor.client.cli.watch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WorkGate;
 import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -134,6 +137,8 @@ final class ApplyOptions {
         }
         if (!problem.isEmpty()) {
             throw new ParameterException(spec.commandLine(), problem);
+        } else if (command != null) {
+            ShellCommand.requireShell();
         }
     }
 
@@ -151,6 +156,8 @@ final class ApplyOptions {
             Function<String, KeyStateReader> start,
             BiConsumer<KeyState, Optional<Failure>> gate,
             Stdio stdio) {
+        WorkGate work = new WorkGate();
+        GracefulStop.atExit(work::close, stdio::printError);
         try (HostResults results = maxFailures == 0
                 ? null
                 : new HostResults(
@@ -167,12 +174,14 @@ final class ApplyOptions {
                             Optional.ofNullable(results),
                             RevertedKeys.withHistory(node::connect, stdio::printError),
                             stdio);
-                    if (!applier.run(reader, this::awaitTurn, retry.getValue() != null, status, gate)) {
+                    if (!applier.run(reader, this::awaitTurn, retry.getValue() != null, status, work, gate)) {
                         return;
                     }
                 }
                 stdio.printError(directory + " has become another directory; continuing there");
             }
+        } catch (CancellationException stopped) {
+            // The next start undoes the change.
         } catch (IOException e) {
             throw RumorException.failed(FileWrites.message(e));
         }

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WorkGate;
 import dev.rumor.client.cli.watch.ChangeCommand.FailedException;
 import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.text.Quantity;
@@ -68,6 +69,7 @@ final class ChangeApplier {
     ///
     /// @param delay waits before each change
     /// @param retries whether to repeat a change that was not applied completely
+    /// @param work lets a stop wait for the current change
     /// @param gate receives each attempt, with the reason if it has failed
     /// @return whether the directory has moved, so that the caller must continue with a new target
     boolean run(
@@ -75,6 +77,7 @@ final class ChangeApplier {
             Runnable delay,
             boolean retries,
             ApplyStatus status,
+            WorkGate work,
             BiConsumer<KeyState, Optional<Failure>> gate)
             throws IOException {
         KeyState last = null;
@@ -101,22 +104,29 @@ final class ChangeApplier {
             }
             last = next;
             status.started(command.map(ChangeCommand::timeout).orElse(Duration.ZERO), reader::hasNewer);
-            String result = change(next);
-            InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
-                    ? fallBack(next.instances(), reader)
-                    : InstanceFallback.Result.NONE;
-            if (part.isApplied()) {
-                past.clearFailures();
-                result = success() + without(part.omitted(), "rejected instance", "rejected instances");
+            if (!work.enter()) {
+                return false;
             }
-            boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
-            pause = (retries && !isComplete) || part.needsRetry()
-                    ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
-                    : Optional.empty();
-            awaitsNames = part.needsRetry() && !(retries && !isComplete);
-            status.finished(problem(result, isComplete, part));
-            gate.accept(next, isComplete ? Optional.empty() : Optional.of(new Failure(reason(result), output)));
-            report(next.id(), result, awaitsNames ? Optional.empty() : pause);
+            try {
+                String result = change(next);
+                InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
+                        ? fallBack(next.instances(), reader)
+                        : InstanceFallback.Result.NONE;
+                if (part.isApplied()) {
+                    past.clearFailures();
+                    result = success() + without(part.omitted(), "rejected instance", "rejected instances");
+                }
+                boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
+                pause = (retries && !isComplete) || part.needsRetry()
+                        ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
+                        : Optional.empty();
+                awaitsNames = part.needsRetry() && !(retries && !isComplete);
+                status.finished(problem(result, isComplete, part));
+                gate.accept(next, isComplete ? Optional.empty() : Optional.of(new Failure(reason(result), output)));
+                report(next.id(), result, awaitsNames ? Optional.empty() : pause);
+            } finally {
+                work.leave();
+            }
         }
         return false;
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -58,6 +58,7 @@ public record ChangeCommand(
 
     /// @param setting the name of the timeout, for messages
     /// @param outputFile receives the output instead of the streams of this process
+    /// @throws CancellationException if this process stops. That is no failed change, which would halt other hosts
     public void run(SortedSet<String> changedKeys, Consumer<String> log, String setting, @Nullable Path outputFile)
             throws IOException, FailedException {
         String changed = String.join("\n", changedKeys);
@@ -65,29 +66,24 @@ public record ChangeCommand(
         Map<String, String> environment = new HashMap<>(connection);
         environment.put("RUMOR_PREFIX", prefix);
         environment.put("RUMOR_CHANGED", fits && !changed.contains("\0") ? changed : "");
-        try (CommandOutput output = new CommandOutput(Path.of(System.getProperty("java.io.tmpdir")), outputFile)) {
-            Optional<String> failure;
-            try (GuardedProcess process = GuardedProcess.start(text, environment, new byte[0], output::start)) {
-                failure = await(process, log, setting);
-            }
-            if (failure.isPresent()) {
-                throw new FailedException(failure.get(), output.await(OUTPUT_AFTER_FAILURE));
+        LastLines lines = new LastLines();
+        try (CommandOutput output =
+                outputFile == null ? CommandOutput.copied(lines) : CommandOutput.toFile(outputFile, lines)) {
+            OptionalInt code = new ShellCommand(text, environment, firstWarning, timeout, "changes")
+                    .run(new byte[0], output, log, () -> {});
+            if (!code.equals(OptionalInt.of(0))) {
+                output.await(OUTPUT_AFTER_FAILURE);
+                throw new FailedException(
+                        code.isPresent()
+                                ? "the command ended with exit code " + code.getAsInt()
+                                : "the command did not end within " + Quantity.format(Objects.requireNonNull(timeout))
+                                        + " (" + setting + ")",
+                        lines.text());
             }
             output.await(OUTPUT_AFTER_SUCCESS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RumorException.failed("interrupted while waiting for the command");
         }
-    }
-
-    /// Returns the reason of a failure.
-    private Optional<String> await(GuardedProcess process, Consumer<String> log, String setting)
-            throws InterruptedException {
-        if (!process.await(firstWarning, timeout, "changes", log, () -> {})) {
-            String time = Quantity.format(Objects.requireNonNull(timeout));
-            return Optional.of("the command did not end within " + time + " (" + setting + ")");
-        }
-        int code = process.exitCode();
-        return code == 0 ? Optional.empty() : Optional.of("the command ended with exit code " + code);
     }
 }

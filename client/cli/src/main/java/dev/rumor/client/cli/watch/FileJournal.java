@@ -44,6 +44,7 @@ final class FileJournal implements AutoCloseable {
     private static final String ACCESS = "access/";
     private static final String PLANNED = "planned/";
     private static final String PLANNED_ALL = "planned-all";
+    private static final String RELOADING = "reloading";
     private static final String NAME = "name/";
     private static final String DIRECTORY = "directory/";
 
@@ -76,6 +77,9 @@ final class FileJournal implements AutoCloseable {
 
     /// Whether a change has begun, and is neither committed nor undone.
     boolean isChanging;
+
+    /// Whether the program may be taking the files of the current change, so that an interruption must not undo it.
+    boolean isReloading;
 
     /// The path that the user has chosen. It can contain symbolic links, unlike the [#directory].
     final Path chosenPath;
@@ -232,6 +236,8 @@ final class FileJournal implements AutoCloseable {
                 planned.put(name.substring(PLANNED.length()), value);
             } else if (name.equals(PLANNED_ALL)) {
                 hasPlannedAll = true;
+            } else if (name.equals(RELOADING)) {
+                isReloading = isChanging;
             } else if (name.startsWith(NAME)) {
                 names.put(name.substring(NAME.length()), value);
             } else if (name.startsWith(DIRECTORY)) {
@@ -266,6 +272,7 @@ final class FileJournal implements AutoCloseable {
     /// Saves all that is needed to undo a change.
     void begin() throws IOException {
         hasPlannedAll = true;
+        isReloading = false;
         saveNotes();
         saveFiles(INCOMPLETE);
         isChanging = true;
@@ -280,6 +287,7 @@ final class FileJournal implements AutoCloseable {
         replaced.clear();
         planned.clear();
         isChanging = false;
+        isReloading = false;
         saveFiles(COMPLETE);
         saveNotes();
     }
@@ -303,6 +311,9 @@ final class FileJournal implements AutoCloseable {
         planned.forEach((path, hash) -> notes.setProperty(PLANNED + path, hash));
         if (hasPlannedAll) {
             notes.setProperty(PLANNED_ALL, "");
+        }
+        if (isReloading) {
+            notes.setProperty(RELOADING, "");
         }
         names.forEach((path, name) -> notes.setProperty(NAME + path, name));
         directories.forEach((real, chosen) -> notes.setProperty(DIRECTORY + real, chosen.toString()));

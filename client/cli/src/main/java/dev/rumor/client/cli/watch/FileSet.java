@@ -63,7 +63,7 @@ public final class FileSet implements AutoCloseable {
 
     private boolean isClosed;
 
-    /// Undoes an interrupted change.
+    /// Undoes an interrupted change, unless its reload has begun.
     public FileSet(FileLayout chosenLayout, String job, Consumer<String> log) throws IOException {
         this.chosenLayout = chosenLayout;
         this.log = log;
@@ -106,10 +106,31 @@ public final class FileSet implements AutoCloseable {
 
     private KeyFiles openFiles() throws IOException {
         if (journal.isChanging) {
-            previous().moveBack();
             journal.attempts.failedKeys.addAll(journal.paths());
+            if (!journal.isReloading) {
+                previous().moveBack();
+            }
         }
         return KeyFiles.open(journal, this::chosenAccess, log);
+    }
+
+    /// Call this before the reload. If this process ends before the change does, the installed files stay, because the
+    /// program may be starting with them. The last good version remains available.
+    public synchronized void keepIfInterrupted() throws IOException {
+        ensureOpen();
+        if (journal.isChanging) {
+            journal.isReloading = true;
+            journal.saveNotes();
+        }
+    }
+
+    /// Call this before other files replace those that an interrupted reload has left.
+    private void undoKeptChange() throws IOException {
+        if (journal.isReloading) {
+            journal.isReloading = false;
+            journal.saveNotes();
+            files = openFiles();
+        }
     }
 
     /// Reads the files of the job and these further paths, and changes nothing.
@@ -240,7 +261,16 @@ public final class FileSet implements AutoCloseable {
         wanted = contents;
         SortedMap<String, byte[]> values = new TreeMap<>();
         contents.forEach((path, content) -> values.put(journal.prefix + path, content));
-        boolean differs = prepare(new KeyState("", values, true, "", "", 0));
+        KeyState state = new KeyState("", values, true, "", "", 0);
+        if (journal.isReloading && isOnDisk(contents)) {
+            Map<String, Optional<byte[]>> replaced = new TreeMap<>(journal.replaced);
+            prepare(state);
+            journal.replaced.putAll(replaced);
+            requireAll();
+            return;
+        }
+        undoKeptChange();
+        boolean differs = prepare(state);
         requireAll();
         for (String path : contents.keySet()) {
             if (!journal.good.containsKey(path) && tree.read(path) != null) {
@@ -263,16 +293,22 @@ public final class FileSet implements AutoCloseable {
         try {
             return files.prepare(state);
         } catch (IOException e) {
-            for (String path : journal.paths()) {
-                if (!Arrays.equals(tree.read(path), wanted.get(path))) {
-                    throw e;
-                }
-            }
-            if (!wanted.keySet().equals(journal.good.keySet())) {
+            if (!isOnDisk(wanted) || !wanted.keySet().equals(journal.good.keySet())) {
                 throw e;
             }
             return false;
         }
+    }
+
+    private boolean isOnDisk(Map<String, byte[]> contents) throws IOException {
+        Set<String> paths = journal.paths();
+        paths.addAll(contents.keySet());
+        for (String path : paths) {
+            if (!Arrays.equals(tree.read(path), contents.get(path))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void requireAll() throws IOException {
@@ -318,6 +354,7 @@ public final class FileSet implements AutoCloseable {
     /// @param wasReloaded whether the program may have taken the installed files
     public synchronized void restore(boolean wasReloaded) throws IOException {
         finish(() -> {
+            journal.isReloading = false;
             if (journal.isChanging) {
                 previous().moveBack();
             }
@@ -356,6 +393,7 @@ public final class FileSet implements AutoCloseable {
             requireUnmoved();
             journal.close();
             journal = FileJournal.open(journal.chosenPath, journal.prefix);
+            journal.isReloading = false;
             files = openFiles();
             mustReopen = false;
         }
@@ -369,6 +407,7 @@ public final class FileSet implements AutoCloseable {
     /// Gives other programs the files back that the job has replaced since [#forgetOriginals].
     public synchronized void restoreOriginals() throws IOException {
         finish(() -> {
+            undoKeptChange();
             tree.forgetMounts();
             for (String path : List.copyOf(journal.good.keySet())) {
                 Path original = originals.of(path);
@@ -388,12 +427,12 @@ public final class FileSet implements AutoCloseable {
         });
     }
 
-    /// Undoes an unfinished change, because the program may start before the job. Later changes throw a
-    /// [CancellationException].
+    /// Undoes an unfinished change unless its reload has begun, because the program may start before the job. Later
+    /// changes throw a [CancellationException].
     @Override
     public synchronized void close() throws IOException {
         try {
-            if (!isClosed && journal.isChanging) {
+            if (!isClosed && journal.isChanging && !journal.isReloading) {
                 restore(true);
             }
         } finally {

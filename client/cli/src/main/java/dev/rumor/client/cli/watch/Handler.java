@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
 import java.time.Duration;
@@ -86,8 +87,12 @@ public record Handler(
     }
 
     static RecordId firstId(ReadEvent event) {
+        return records(event).first();
+    }
+
+    static RecordRange records(ReadEvent event) {
         return event instanceof ReadEvent.Received received
-                ? received.record().id()
-                : ((ReadEvent.Gap) event).records().first();
+                ? new RecordRange(received.record().id(), received.record().id().number())
+                : ((ReadEvent.Gap) event).records();
     }
 }

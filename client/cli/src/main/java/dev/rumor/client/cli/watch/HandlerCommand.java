@@ -1,92 +1,78 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/// Runs the commands of a [Handler], one at a time.
+/// One run of a command of a [Handler]. While it runs, the daemon hears so each second.
 @NullMarked
 final class HandlerCommand {
 
-    /// The exit codes after SIGHUP, SIGINT and SIGTERM.
-    private static final List<Integer> SIGNALLED = List.of(129, 130, 143);
+    private static final long REPORT_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// A signal to a whole service can end the command before this process notices it.
-    private static final Duration SIGNAL_DELAY = Duration.ofSeconds(1);
+    /// A background process of the command can keep its standard output open.
+    private static final Duration REPLY_TIME = Duration.ofSeconds(2);
 
     private final Handler handler;
-    private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile @Nullable GuardedProcess running;
+    private final ReadEvent event;
+    private final Attempt attempt;
+    private final Attempt.Store daemon;
+    private long reportedNanos = System.nanoTime();
+    private boolean wasStopped;
 
-    HandlerCommand(Handler handler) {
+    HandlerCommand(Handler handler, ReadEvent event, Attempt attempt, Attempt.Store daemon) {
         this.handler = handler;
+        this.event = event;
+        this.attempt = attempt;
+        this.daemon = daemon;
     }
 
-    /// Returns a success or [Outcome#retrying]. The result has no meaning if [#isStopped] is true afterwards.
-    ///
-    /// @param check runs each second; its exception stops the command
-    Outcome run(String text, ReadEvent event, long attempt, Consumer<String> log, Runnable check)
-            throws InterruptedException {
+    /// Returns a success or [Outcome#retrying].
+    Outcome run(Consumer<String> log) throws InterruptedException {
         boolean isRecord = event instanceof ReadEvent.Received;
+        boolean replies = isRecord && handler.replies();
+        ShellCommand command = new ShellCommand(
+                isRecord ? handler.command() : handler.gapCommand().orElseThrow(),
+                handler.environment(event, attempt.number()),
+                ChangeCommand.FIRST_WARNING,
+                handler.timeout().orElse(null),
+                "records");
         byte[] input = isRecord ? ((ReadEvent.Received) event).record().payload() : new byte[0];
-        CommandReply reply = isRecord && handler.replies() ? new CommandReply() : null;
-        try (GuardedProcess process =
-                GuardedProcess.start(text, handler.environment(event, attempt), input, shell -> start(shell, reply))) {
-            running = process;
-            if (isStopped()) {
-                return Outcome.retrying("stopped");
-            }
-            Duration timeout = handler.timeout().orElse(null);
-            if (!process.await(ChangeCommand.FIRST_WARNING, timeout, "records", log, check)) {
+        CommandReply reply = new CommandReply();
+        try (CommandOutput output = replies ? CommandOutput.asReply(reply) : CommandOutput.inherited()) {
+            OptionalInt code = command.run(input, output, log, this::reportIfDue);
+            if (code.isEmpty()) {
                 return Outcome.retrying(
                         "no end within " + Quantity.format(handler.timeout().orElseThrow()));
-            } else if (process.exitCode() == 0) {
-                return reply == null ? Outcome.HANDLED : Outcome.reply(reply.await(log));
-            } else if (SIGNALLED.contains(process.exitCode())) {
-                awaitStop(SIGNAL_DELAY);
+            } else if (code.getAsInt() != 0) {
+                return Outcome.retrying("exit code " + code.getAsInt());
             }
-            return Outcome.retrying("exit code " + process.exitCode());
+            output.await(REPLY_TIME);
+            return Outcome.reply(reply.text(log));
         } catch (IOException e) {
             return Outcome.retrying("cannot start the command: " + e.getMessage());
-        } finally {
-            running = null;
+        } catch (CancellationException e) {
+            wasStopped = true;
+            return Outcome.retrying("interrupted: the process that ran the command was stopped");
         }
     }
 
-    private static Process start(ProcessBuilder shell, @Nullable CommandReply reply) throws IOException {
-        Process process = shell.redirectOutput(reply == null ? Redirect.INHERIT : Redirect.PIPE)
-                .redirectError(Redirect.INHERIT)
-                .start();
-        if (reply != null) {
-            reply.follow(process.getInputStream());
+    /// Whether the command has not finished because this process stops.
+    boolean wasStopped() {
+        return wasStopped;
+    }
+
+    private void reportIfDue() {
+        if (System.nanoTime() - reportedNanos >= REPORT_NANOS) {
+            daemon.store(attempt, false);
+            reportedNanos = System.nanoTime();
         }
-        return process;
-    }
-
-    /// Stops the running command with its children, and waits for their end. Any thread can call this.
-    void stop() {
-        stopped.countDown();
-        GuardedProcess process = running;
-        if (process != null) {
-            process.endGuard();
-        }
-    }
-
-    boolean isStopped() {
-        return stopped.getCount() == 0;
-    }
-
-    /// Returns whether [#stop] was called before the end of this time.
-    boolean awaitStop(Duration time) throws InterruptedException {
-        return stopped.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -111,7 +111,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     static KeyFiles open(FileJournal journal, Function<String, FileAccess> chosen, Consumer<String> log)
             throws IOException {
         KeyFiles files = new KeyFiles(journal, chosen, log);
-        if (journal.isChanging) {
+        if (journal.isChanging && !journal.isReloading) {
             files.wasInterrupted = true;
             files.undoInterruptedChange();
         }

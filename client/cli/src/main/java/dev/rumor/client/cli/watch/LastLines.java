@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The end of a text of any length. Any thread can use this class.
 @NullMarked
-final class LastLines {
+final class LastLines implements CommandOutput.Receiver {
 
     static final int MAX_BYTES = 2_000;
     private static final int MAX_LINES = 20;
@@ -20,7 +20,13 @@ final class LastLines {
         add(encoded, encoded.length);
     }
 
-    synchronized void add(byte[] more, int count) {
+    @Override
+    public void fail(String reason) {
+        add("rumor: " + reason);
+    }
+
+    @Override
+    public synchronized void add(byte[] more, int count) {
         int added = Math.min(count, MAX_BYTES);
         int kept = Math.min(length, MAX_BYTES - added);
         System.arraycopy(bytes, length - kept, bytes, 0, kept);

@@ -16,11 +16,13 @@ class CommandOutputTest {
     private Path home;
 
     private static String run(String command, Path temporary) throws Exception {
-        try (CommandOutput output = new CommandOutput(temporary)) {
+        LastLines kept = new LastLines();
+        try (CommandOutput output = CommandOutput.copied(kept, temporary)) {
             assertThat(output.start(new ProcessBuilder("sh", "-c", command + "; exit 3"))
                             .waitFor())
                     .isEqualTo(3);
-            return output.await(Duration.ofMinutes(5));
+            output.await(Duration.ofMinutes(5));
+            return kept.text();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
@@ -18,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,7 @@ class RecordHandlerTest {
     @Test
     void aFaultyDiskOfTheDaemonDoesNotStopTheAttempts() throws Exception {
         consumer.saves = false;
+        consumer.answers.addAll(Collections.nCopies(3, Attempt.Answer.of(Attempt.State.UNSAVED)));
         run("[ $RUMOR_ATTEMPT = 3 ]", record(ID, ""));
         assertThat(consumer.outcomes).hasSize(3).endsWith(Outcome.HANDLED);
     }
@@ -102,6 +105,58 @@ class RecordHandlerTest {
         consumer.onAcknowledge = () -> consumer.isConnected = false;
         run("[ $RUMOR_ATTEMPT = 2 ]", record(ID, ""), record(ID, ""));
         assertThat(consumer.outcomes).containsExactly(Outcome.retrying("exit code 1"), Outcome.HANDLED);
+    }
+
+    @Test
+    void aResultSurvivesItsConnectionEvenIfTheDaemonHasForgottenTheAttempt() throws Exception {
+        consumer.onEnd = () -> consumer.isConnected = false;
+        run("cat >>runs", record(ID, "a"), record(ID, "a"));
+
+        assertThat(home.resolve("runs")).hasContent("a");
+        assertThat(consumer.outcomes).containsExactly(Outcome.HANDLED);
+    }
+
+    /// Two copies of a data directory can give one id to two records.
+    @Test
+    void anotherRecordWithTheSameIdGetsNoKeptResult() throws Exception {
+        consumer.onEnd = () -> consumer.isConnected = false;
+        run("cat >>runs", record(ID, "a"), record(ID, "b"));
+
+        assertThat(home.resolve("runs")).hasContent("ab");
+    }
+
+    @Test
+    void theAttemptsOfEarlierProcessesCount() throws Exception {
+        attempts = 3;
+        consumer.answers.add(Attempt.Answer.of(Attempt.State.BUSY));
+        consumer.answers.add(new Attempt.Answer(Attempt.State.OUTDATED, 2, "interrupted", Duration.ofHours(1)));
+        run("echo $RUMOR_ATTEMPT >>runs; false", record(ID, ""));
+        consumer.answers.add(new Attempt.Answer(Attempt.State.OUTDATED, 3, "interrupted", Duration.ZERO));
+        run("echo $RUMOR_ATTEMPT >>runs", record(ID, ""));
+
+        assertThat(home.resolve("runs")).hasContent("3");
+        assertThat(consumer.outcomes).containsExactly(Outcome.failed("exit code 1"), Outcome.failed("interrupted"));
+    }
+
+    @Test
+    void thePauseContinuesAfterTheLastAttemptOfAnEarlierProcess() throws Exception {
+        consumer.answers.add(new Attempt.Answer(Attempt.State.OUTDATED, 40, "broken", Duration.ofMillis(59_900)));
+        long start = System.nanoTime();
+        run("true", record(ID, ""));
+
+        assertThat(log).containsExactly("record " + ID + ": broken; next attempt in 100 ms");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+    }
+
+    @Test
+    void aCommandWithALimitWaitsUntilItsAttemptIsSaved() throws Exception {
+        attempts = 1;
+        consumer.answers.add(Attempt.Answer.of(Attempt.State.UNSAVED));
+        consumer.answers.add(Attempt.Answer.of(Attempt.State.SAVED));
+        run("true", record(ID, ""));
+
+        assertThat(consumer.answers).isEmpty();
+        assertThat(log).containsExactly("record " + ID + ": waiting until the daemon can save the attempt");
     }
 
     @Test
@@ -176,13 +231,25 @@ class RecordHandlerTest {
     }
 
     /// It ends after its last event.
-    private static final class ScriptedConsumer implements RecordConsumer {
+    private static final class ScriptedConsumer implements RecordConsumer, Attempt.Store {
+        final Deque<Attempt.Answer> answers = new ArrayDeque<>();
+
         final Deque<ReadEvent> events = new ArrayDeque<>();
         final List<Outcome> outcomes = new ArrayList<>();
         Runnable onAcknowledge = () -> {};
+        Runnable onEnd = () -> {};
         boolean saves = true;
         int flushes;
         boolean isConnected = true;
+
+        /// Without prepared answers, it is like a daemon that has forgotten the attempt.
+        @Override
+        public Attempt.Answer store(Attempt attempt, boolean begins) {
+            if (attempt.outcome().isPresent()) {
+                onEnd.run();
+            }
+            return begins && !answers.isEmpty() ? answers.remove() : Attempt.Answer.of(Attempt.State.UNKNOWN);
+        }
 
         @Override
         public boolean hasNext() {

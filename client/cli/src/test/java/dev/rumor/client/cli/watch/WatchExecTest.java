@@ -18,6 +18,7 @@ import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.cli.FakeKeys;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WorkGate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -140,7 +141,7 @@ class WatchExecTest {
                             Optional.empty(),
                             RevertedKeys.RECEIVED,
                             silent())
-                    .run(reader, () -> {}, false, new ApplyStatus(() -> 0), (state, failure) -> {});
+                    .run(reader, () -> {}, false, new ApplyStatus(() -> 0), new WorkGate(), (state, failure) -> {});
         }
         assertThat(output()).hasContent("nginx/a\nnginx/a nginx/b\n");
     }
@@ -199,6 +200,7 @@ class WatchExecTest {
                             },
                             false,
                             new ApplyStatus(() -> 0),
+                            new WorkGate(),
                             (state, failure) -> {});
         }
         assertThat(applied).containsExactly("2");
@@ -449,7 +451,13 @@ class WatchExecTest {
                 null);
         try (KeyFiles files = KeyFiles.open(directory(), "web/", new AccessOptions(), message -> {})) {
             new ChangeApplier(files, Optional.of(command), Optional.empty(), RevertedKeys.RECEIVED, silent())
-                    .run(reader, () -> {}, false, new ApplyStatus(() -> 0), (state, failure) -> applied.release());
+                    .run(
+                            reader,
+                            () -> {},
+                            false,
+                            new ApplyStatus(() -> 0),
+                            new WorkGate(),
+                            (state, failure) -> applied.release());
         }
         assertThat(output()).hasContent("127.0.0.1");
     }

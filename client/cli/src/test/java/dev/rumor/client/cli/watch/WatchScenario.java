@@ -10,6 +10,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.FakeKeys;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WorkGate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -107,10 +108,16 @@ abstract class WatchScenario {
                 InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
         try (KeyFiles files = open()) {
             new ChangeApplier(files, Optional.of(command), results, RevertedKeys.RECEIVED, stdio)
-                    .run(KeyStateReader.start(source), () -> delays++, false, status, (state, failure) -> {
-                        failures.add(failure.map(CommandGate.Failure::reason));
-                        applied.release();
-                    });
+                    .run(
+                            KeyStateReader.start(source),
+                            () -> delays++,
+                            false,
+                            status,
+                            new WorkGate(),
+                            (state, failure) -> {
+                                failures.add(failure.map(CommandGate.Failure::reason));
+                                applied.release();
+                            });
         }
     }
 

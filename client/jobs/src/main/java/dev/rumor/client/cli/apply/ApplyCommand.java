@@ -6,11 +6,13 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.Hangup;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.DirectoryKeys;
+import dev.rumor.client.cli.watch.ShellCommand;
 import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,6 +118,9 @@ public final class ApplyCommand implements Callable<Integer> {
             Hangup.restoreDefault();
         }
         JobList list = JobList.read(path, !dryRun, Set.of());
+        if (!dryRun && runsCommands(list)) {
+            ShellCommand.requireShell();
+        }
         if (beforeStart && !list.names().isEmpty()) {
             return awaitFiles();
         } else if (follows && (Files.isDirectory(path) || list.errors().isEmpty())) {
@@ -135,6 +140,16 @@ public final class ApplyCommand implements Callable<Integer> {
                 ? printDifferences(list.jobs().values())
                 : applyOnce(list.jobs().values());
         return list.errors().isEmpty() ? code : ExitCode.FAILED.number();
+    }
+
+    private boolean runsCommands(JobList list) {
+        return !once && !beforeStart && !list.handlers().isEmpty()
+                || list.jobs().values().stream()
+                        .map(Job::commands)
+                        .anyMatch(each -> each.check().isPresent()
+                                || !beforeStart
+                                        && (each.reload().isPresent()
+                                                || each.confirm().isPresent()));
     }
 
     private void checkOptions() {
@@ -157,14 +172,14 @@ public final class ApplyCommand implements Callable<Integer> {
             stdio.printError(path + " contains no valid job; add a *.toml");
         }
         try (RunningJobs jobs = new RunningJobs(path, list, Sidecar.create(node, isTemporary), stdio::printError)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(jobs::close, "rumor-stop-jobs"));
+            GracefulStop.atExit(jobs::close, stdio::printError);
             jobs.follow(hangups);
         }
     }
 
     private int awaitFiles() throws InterruptedException {
         try (BeforeStart start = new BeforeStart(path, node, stdio::printError)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(start::close, "rumor-stop-job"));
+            GracefulStop.atExit(start::close, stdio::printError);
             start.awaitFiles();
             return ExitCode.DONE.number();
         }
@@ -180,7 +195,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private boolean applyOnce(Job job) throws IOException, InterruptedException {
         try (JobRun run = new JobRun(job, node, locks, log(job))) {
-            Runtime.getRuntime().addShutdownHook(new Thread(run::close, "rumor-stop-job"));
+            GracefulStop.atExit(run::close, log(job));
             return run.applyOnce();
         }
     }

@@ -83,7 +83,7 @@ final class BeforeStart implements AutoCloseable {
         }
     }
 
-    /// Undoes an unfinished change. Can be called on any thread.
+    /// See [JobRun#close].
     @Override
     public void close() {
         run.ifPresent(JobRun::close);

@@ -9,6 +9,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
 import dev.rumor.client.cli.watch.RecordHandler;
+import dev.rumor.client.cli.watch.ShellCommand;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -101,6 +102,7 @@ final class HandlerThread {
     }
 
     private RecordConsumer connect() {
+        ShellCommand.requireShell();
         try (RumorClient client = node.connect()) {
             return client.consume(process.isTemporary() ? job.consumer().temporary() : job.consumer(), process, log);
         }
@@ -124,7 +126,7 @@ final class HandlerThread {
         reloads.release();
     }
 
-    /// Ends the running command, whose record is then neither handled nor failed. The returned thread does this.
+    /// Lets the running command finish. The returned thread waits for that.
     synchronized Thread stop() {
         isStopped = true;
         reloads.release();

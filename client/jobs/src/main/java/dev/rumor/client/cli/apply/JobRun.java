@@ -11,6 +11,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.WatchReporter;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.WorkGate;
 import dev.rumor.client.cli.watch.ApplyStatus;
 import dev.rumor.client.cli.watch.CommandGate;
 import dev.rumor.client.cli.watch.FileSet;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -40,12 +42,14 @@ final class JobRun implements AutoCloseable {
     private final Consumer<String> log;
     private final FileSet files;
     private final ProgramLocks.Lock lock;
+    private final WorkGate work = new WorkGate();
     private final List<Address> addresses;
     private final ApplyStatus status = new ApplyStatus(System::nanoTime);
+    private volatile InterruptedReloads interruptions;
     private volatile Optional<JobSources> sources = Optional.empty();
     private volatile Optional<KeyScope> scope = Optional.empty();
 
-    /// Undoes an interrupted change, also if the daemon is down.
+    /// Undoes a change that was interrupted before its reload, also if the daemon is down.
     JobRun(Job job, NodeOptions node, ProgramLocks locks, Consumer<String> log) throws IOException {
         this.job = job;
         this.node = node;
@@ -56,6 +60,21 @@ final class JobRun implements AutoCloseable {
         Path directory =
                 target.directory().isPresent() ? target.directory().get() : Files.createTempDirectory("rumor-job");
         files = new FileSet(target.layout(directory), job.name(), log);
+        interruptions = new InterruptedReloads(files.privateDirectory().resolve("reloads"), job, log);
+    }
+
+    /// Until [#endWork], the files and the program can disagree. So other jobs of the program wait, and so does a stop.
+    private void beginWork() throws InterruptedException {
+        lock.take();
+        if (!work.enter()) {
+            lock.release();
+            throw new CancellationException();
+        }
+    }
+
+    private void endWork() {
+        work.leave();
+        lock.release();
     }
 
     static LocalHost host(NodeOptions node) {
@@ -89,7 +108,8 @@ final class JobRun implements AutoCloseable {
 
     private boolean applyOnce(boolean defersReload, Reloads reloads) throws InterruptedException {
         Layers layers = new Layers(job, host(node));
-        JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, log);
+        JobUpdater updater =
+                new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, interruptions, log);
         if (defersReload) {
             updater.deferReload();
         }
@@ -116,11 +136,11 @@ final class JobRun implements AutoCloseable {
     }
 
     private JobUpdater.Outcome update(JobUpdater updater, JobSources.State state) throws InterruptedException {
-        lock.take();
+        beginWork();
         try {
             return updater.update(state.keys(), state.instances(), false);
         } finally {
-            lock.release();
+            endWork();
         }
     }
 
@@ -128,6 +148,9 @@ final class JobRun implements AutoCloseable {
     ///
     /// @param started runs when the job has all its connections
     void follow(ClientProcess process, Runnable started) throws InterruptedException {
+        if (job.target().directory().isEmpty() && !process.isTemporary()) {
+            interruptions = new InterruptedReloads(InterruptedReloads.fileOfUser(job, addresses), job, log);
+        }
         Layers layers = new Layers(job, host(node));
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
         reporter.setProcess(process);
@@ -144,7 +167,8 @@ final class JobRun implements AutoCloseable {
                         log);
                 CommandGate gate = new CommandGate(watch, () -> scope.ifPresent(watch::reportScope));
                 JobSources opened = new JobSources(watch, job.sources().services())) {
-            JobUpdater updater = new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, log);
+            JobUpdater updater =
+                    new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, interruptions, log);
             status.setListener(reporter::reportNow);
             opened.start(node, updater.savedCursor(), state -> {
                 gate.received(state);
@@ -187,22 +211,22 @@ final class JobRun implements AutoCloseable {
         @Override
         public void suspend() {
             status.waiting();
-            lock.release();
+            endWork();
         }
 
         @Override
         public void resume() throws InterruptedException {
             status.started(job.commands().timeout(), this::hasChanged);
-            lock.take();
+            beginWork();
         }
     }
 
     /// The files and the program agree during a pause, so other jobs of the program can run.
     private boolean awaitPause(long nanos) {
-        lock.release();
+        endWork();
         try {
             boolean continues = sources.map(each -> each.awaitPause(nanos)).orElse(true);
-            lock.take();
+            beginWork();
             return continues;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -238,7 +262,7 @@ final class JobRun implements AutoCloseable {
             status.started(job.commands().timeout(), opened::hasChanged);
             JobSources.State state;
             JobUpdater.Outcome outcome;
-            lock.take();
+            beginWork();
             try {
                 state = opened.take(retryNanos); // the sources can change while the job waits for its lock
                 if (!state.host().equals(Optional.of(host)) || isOutdated()) {
@@ -248,7 +272,7 @@ final class JobRun implements AutoCloseable {
             } catch (Reloads.Outdated e) {
                 continue;
             } finally {
-                lock.release();
+                endWork();
             }
             if (files.hasMoved()) {
                 return; // the next run reports the result for the new directory
@@ -276,15 +300,21 @@ final class JobRun implements AutoCloseable {
     ///
     /// @param credentials empty to keep the connections
     void reload(Optional<ConnectOptions> credentials) {
+        interruptions.retry();
         sources.ifPresent(opened -> {
             credentials.ifPresent(opened::reconnect);
             opened.retry();
         });
     }
 
-    /// Undoes an unfinished change. Can be called on any thread.
+    /// Waits for the current change; see also [FileSet#close]. Can be called on any thread.
     @Override
-    public synchronized void close() {
+    public void close() {
+        work.close();
+        closeFiles();
+    }
+
+    private synchronized void closeFiles() {
         try {
             files.close();
             if (job.target().directory().isEmpty() && Files.exists(files.directory())) {

@@ -23,6 +23,7 @@ final class JobThread {
     private final Thread thread;
     private volatile Optional<JobRun> run = Optional.empty();
     private volatile boolean isStopped;
+    private volatile boolean hasBegun;
 
     /// @param predecessor the stopped version of the job, which must release the directory first
     JobThread(Job job, @Nullable JobThread predecessor, Sidecar sidecar, ProgramLocks locks, Consumer<String> log) {
@@ -44,6 +45,7 @@ final class JobThread {
             if (predecessor.isPresent()) {
                 predecessor.get().join();
             }
+            hasBegun = true;
             while (!isStopped) {
                 runOnce(report);
             }
@@ -79,13 +81,16 @@ final class JobThread {
         run.ifPresent(each -> each.reload(credentials));
     }
 
-    /// Undoes an unfinished change, and ends its command. The disk can hang, so the returned thread does this.
+    /// Lets the current change finish. The returned thread waits for that.
     Thread stop() {
         isStopped = true;
         Thread stopper = new Thread(
                 () -> {
                     run.ifPresent(JobRun::close); // first, because an interrupt would abort a write
-                    thread.interrupt();
+                    // A successor waits for this thread, and so for all earlier versions.
+                    if (hasBegun) {
+                        thread.interrupt();
+                    }
                 },
                 "rumor-job-stop");
         stopper.start();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -50,6 +51,7 @@ final class JobUpdater {
     private final Renderer renderer;
     private final Pipeline pipeline;
     private final Reloads reloads;
+    private final InterruptedReloads interruptions;
     private final ChangeSearch search;
     private final SavedData saved;
     private final Path rolloutFile;
@@ -70,12 +72,14 @@ final class JobUpdater {
             Map<String, String> connection,
             LongPredicate pause,
             Reloads reloads,
+            InterruptedReloads interruptions,
             Consumer<String> log) {
+        this.interruptions = interruptions;
         this.reloads = reloads;
         this.layers = layers;
         this.files = files;
         renderer = new Renderer(layers.job(), false, log);
-        pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, reloads, log);
+        pipeline = new Pipeline(layers.job(), renderer, files, connection, pause, reloads, interruptions, log);
         search = new ChangeSearch(pipeline, HostLookups::unresolved);
         saved = new SavedData(files.privateDirectory(), layers);
         search.working = saved.data();
@@ -113,7 +117,8 @@ final class JobUpdater {
             renderer.readNames.clear();
             renderer.readPrefixes.clear();
         }
-        ChangeSearch.Result result = search(instances, isNew);
+        ChangeSearch.Result result =
+                defersReload ? search(instances, isNew) : searchUnlessInterrupted(state, instances, isNew);
         attempted = state;
         reloads.endUpdate(result.failure().filter(each -> each.wasReloaded).isPresent());
         Optional<StepFailure> failure = refusal.or(result::failure)
@@ -152,6 +157,17 @@ final class JobUpdater {
                 ignored,
                 isInstalled(),
                 Set.copyOf(wanted.map(Layers.Merged::unlisted).orElse(List.of())));
+    }
+
+    private ChangeSearch.Result searchUnlessInterrupted(
+            KeyState state, SortedMap<String, Instance> instances, boolean isNew) {
+        Optional<StepFailure> refused = interruptions.beginUpdate(state.writes().newestId());
+        if (refused.isPresent()) {
+            return new ChangeSearch.Result(refused, new TreeMap<>(), false, Optional.empty());
+        }
+        ChangeSearch.Result result = search(instances, isNew);
+        interruptions.endUpdate();
+        return result;
     }
 
     private ChangeSearch.Result search(SortedMap<String, Instance> instances, boolean isNew) {

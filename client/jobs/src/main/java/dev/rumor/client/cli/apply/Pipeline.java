@@ -34,6 +34,7 @@ final class Pipeline implements ChangeSearch.Steps {
     private final Consumer<String> log;
     private final LongPredicate pause;
     private final Reloads reloads;
+    private final InterruptedReloads interruptions;
     private long pauseEndNanos = System.nanoTime();
     private boolean defersReload;
 
@@ -46,7 +47,9 @@ final class Pipeline implements ChangeSearch.Steps {
             Map<String, String> connection,
             LongPredicate pause,
             Reloads reloads,
+            InterruptedReloads interruptions,
             Consumer<String> log) {
+        this.interruptions = interruptions;
         this.pause = pause;
         this.reloads = reloads;
         this.job = job;
@@ -110,6 +113,10 @@ final class Pipeline implements ChangeSearch.Steps {
     private void reloadAndConfirm(boolean canConfirm) throws IOException, StepFailure {
         if (job.commands().reload().isEmpty() && job.commands().confirm().isEmpty()) {
             return;
+        }
+        if (job.commands().reload().isPresent()) {
+            files.keepIfInterrupted();
+            interruptions.beginReload();
         }
         reloads.beginReload();
         try {

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.cli.common.Sidecar;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -12,10 +11,13 @@ import org.jspecify.annotations.NullMarked;
 final class RunningHandlers {
 
     private final Sidecar sidecar;
+    private final Consumer<Thread> stoppers;
     private final Consumer<String> log;
     private final Map<String, HandlerThread> threads = new TreeMap<>();
 
-    RunningHandlers(Sidecar sidecar, Consumer<String> log) {
+    /// @param stoppers gets the result of each [HandlerThread#stop]
+    RunningHandlers(Sidecar sidecar, Consumer<Thread> stoppers, Consumer<String> log) {
+        this.stoppers = stoppers;
         this.sidecar = sidecar;
         this.log = log;
     }
@@ -25,7 +27,7 @@ final class RunningHandlers {
         before.forEach((name, thread) -> {
             if (!list.errors().containsKey(name)
                     && !thread.job.equals(list.handlers().get(name))) {
-                thread.stop();
+                stoppers.accept(thread.stop());
                 threads.remove(name);
             }
         });
@@ -44,8 +46,7 @@ final class RunningHandlers {
         threads.values().forEach(HandlerThread::reload);
     }
 
-    /// See [HandlerThread#stop].
-    synchronized List<Thread> stop() {
-        return threads.values().stream().map(HandlerThread::stop).toList();
+    synchronized void stop() {
+        threads.values().stream().map(HandlerThread::stop).forEach(stoppers);
     }
 }

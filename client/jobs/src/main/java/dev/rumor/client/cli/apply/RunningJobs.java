@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
@@ -34,6 +33,9 @@ final class RunningJobs implements AutoCloseable {
     private final Consumer<String> log;
     private final ProgramLocks locks = new ProgramLocks();
     private final Map<String, JobThread> threads = new TreeMap<>();
+    /// Each waits for the command of a job or handler that has been stopped.
+    private final List<Thread> stoppers = new ArrayList<>();
+
     private final RunningHandlers handlers;
     private final JobRetention retention;
     private final List<ProblemReport> reports = new ArrayList<>();
@@ -50,7 +52,7 @@ final class RunningJobs implements AutoCloseable {
         this.sidecar = sidecar;
         this.node = sidecar.node();
         this.log = log;
-        handlers = new RunningHandlers(sidecar, log);
+        handlers = new RunningHandlers(sidecar, stoppers::add, log);
         retention = new JobRetention(sidecar);
         settled = new SettledJobs(list);
         update(list);
@@ -151,12 +153,13 @@ final class RunningJobs implements AutoCloseable {
             return unchanged;
         }
         report(list.errors());
+        stoppers.removeIf(each -> !each.isAlive());
         Map<String, JobThread> before = Map.copyOf(threads);
         before.forEach((name, thread) -> {
             if (list.errors().containsKey(name) || thread.job.equals(list.jobs().get(name))) {
                 unchanged.add(thread);
             } else {
-                thread.stop();
+                stoppers.add(thread.stop());
                 threads.remove(name);
                 logLeftFiles(thread.job, list.jobs().get(name));
             }
@@ -205,10 +208,10 @@ final class RunningJobs implements AutoCloseable {
         report(Map.of());
         retention.close();
         sidecar.end();
+        threads.values().forEach(each -> stoppers.add(each.stop()));
+        handlers.stop();
         try {
-            for (Thread stopper : Stream.concat(
-                            threads.values().stream().map(JobThread::stop), handlers.stop().stream())
-                    .toList()) {
+            for (Thread stopper : stoppers) {
                 stopper.join();
             }
         } catch (InterruptedException e) {

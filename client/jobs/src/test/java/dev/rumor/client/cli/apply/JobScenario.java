@@ -35,6 +35,7 @@ abstract class JobScenario {
     String settings = "";
     Reloads reloads = Reloads.UNOBSERVED;
     JobUpdater.Outcome outcome;
+    InterruptedReloads interruptions;
 
     @TempDir
     Path home;
@@ -118,7 +119,9 @@ abstract class JobScenario {
         if (files == null) {
             Job job = job();
             files = new FileSet(job.target().layout(file("")), "job", log::add);
-            updater = new JobUpdater(new Layers(job, HOST), files, Map.of(), nanos -> true, reloads, log::add);
+            interruptions = new InterruptedReloads(home.resolve("begun"), job, log::add);
+            updater = new JobUpdater(
+                    new Layers(job, HOST), files, Map.of(), nanos -> true, reloads, interruptions, log::add);
         }
         outcome = updater.update(state(), new TreeMap<>(instances), false);
         return outcome.failure().map(CommandGate.Failure::reason).orElse("");
