@@ -68,6 +68,13 @@ public final class JobMessages {
                 .build();
     }
 
+    static dev.rumor.proto.client.v2.RestartRequest toProtobuf(String listedService, Pacing pacing) {
+        return dev.rumor.proto.client.v2.RestartRequest.newBuilder()
+                .setListedService(listedService)
+                .setPacing(toProtobuf(pacing))
+                .build();
+    }
+
     private static List<String> first(List<String> all, int count) {
         return all.subList(0, Math.min(all.size(), count));
     }

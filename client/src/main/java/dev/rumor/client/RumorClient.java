@@ -531,6 +531,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return new RestartRequest.Reply(reply.getReady(), reply.getHasTurn(), reply.getDescription());
     }
 
+    /// Returns `MEMBER/ID` of the instances that a job with this pacing keeps in its files during their turns. This
+    /// method is internal, and can change in any release.
+    public List<String> restartingInstances(String service, Pacing pacing) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setRestart(JobMessages.toProtobuf(service, pacing));
+        return List.copyOf(
+                restartRequest(request, AnsweredCase.RESTART).getRestart().getRestartingList());
+    }
+
     /// Lets the jobs that restart a service do so without turns and draining for one minute, and returns their hosts.
     /// Needs the right `admin`.
     ///

@@ -135,6 +135,10 @@ public final class ClientSide {
         return JobMessages.toProtobuf(step);
     }
 
+    public static dev.rumor.proto.client.v2.RestartRequest encode(String listedService, Pacing pacing) {
+        return JobMessages.toProtobuf(listedService, pacing);
+    }
+
     public static dev.rumor.proto.client.v2.JobReport encode(JobReport job) {
         return JobMessages.toProtobuf(job);
     }

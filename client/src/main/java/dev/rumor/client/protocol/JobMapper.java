@@ -62,7 +62,7 @@ public final class JobMapper {
         }
     }
 
-    private static Pacing fromProtobuf(dev.rumor.proto.client.v2.Pacing pacing) {
+    public static Pacing fromProtobuf(dev.rumor.proto.client.v2.Pacing pacing) {
         try {
             return new Pacing(
                     pacing.getRestarts(),

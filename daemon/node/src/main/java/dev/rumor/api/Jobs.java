@@ -4,6 +4,7 @@ import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,9 @@ public interface Jobs {
 
     /// Needs the right `register` for the service that the job restarts.
     CompletableFuture<RestartRequest.Reply> restart(RestartRequest step);
+
+    /// See [dev.rumor.client.RumorClient#restartingInstances]. Needs the right `discover` for the service.
+    CompletableFuture<List<String>> restarting(String service, Pacing pacing);
 
     /// See [dev.rumor.client.RumorClient#skipTurns].
     CompletableFuture<List<String>> skipTurns(String service);

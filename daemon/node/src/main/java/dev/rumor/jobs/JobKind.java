@@ -1,7 +1,9 @@
 package dev.rumor.jobs;
 
 import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.consumers.ClusterConsumers;
 import dev.rumor.consumers.ConsumerRegistry;
 import dev.rumor.host.keys.MemberEntries.Known;
@@ -17,12 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The states and results of the jobs of this node, in the form in which the members exchange them.
 record JobKind(
-        String self, LocalJobs local, ConsumerRegistry<JobEntry> registry, KeyWatchers watchers, Supplier<JobKeys> keys)
+        String self,
+        LocalJobs local,
+        ConsumerRegistry<JobEntry> registry,
+        KeyWatchers watchers,
+        Supplier<JobKeys> keys,
+        Function<Pacing, Optional<Answer>> outages)
         implements ClusterConsumers.Kind<JobEntry, Answer> {
 
     /// After a removal that is not stored, this member is silent.
@@ -51,7 +59,8 @@ record JobKind(
         if (!isFinal && job.isWatching() && current.has(after)) {
             watchers.renewCursorsOfJobs(job.entry().prefixes());
         }
-        return answer;
+        boolean isApplied = answer.state().equals(ConsumerResult.State.HANDLED.label());
+        return job.entry().pacing().filter(_ -> isApplied).flatMap(outages).orElse(answer);
     }
 
     @Override

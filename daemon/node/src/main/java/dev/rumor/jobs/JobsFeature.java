@@ -1,5 +1,6 @@
 package dev.rumor.jobs;
 
+import dev.rumor.client.Pacing;
 import dev.rumor.consumers.Awaited;
 import dev.rumor.consumers.ClusterConsumers;
 import dev.rumor.consumers.ConsumerFiles;
@@ -22,9 +23,11 @@ import dev.rumor.wire.questions.JobCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -49,7 +52,13 @@ public final class JobsFeature implements NodeFeature {
     private boolean isClosed;
 
     /// Reads a file, so do not call it on the event loop.
-    public JobsFeature(ConsumerRegistry.Parts parts, ConsumerFiles files, Logger log) {
+    ///
+    /// @param outages returns the result of a job with `restarts` while its instance is down
+    public JobsFeature(
+            ConsumerRegistry.Parts parts,
+            ConsumerFiles files,
+            Function<Pacing, Optional<JobCodec.Answer>> outages,
+            Logger log) {
         KeyValues keys = parts.keys();
         this.parts = parts;
         this.clusterName = parts.node().subscriptions().cursorCodec().cluster();
@@ -61,7 +70,7 @@ public final class JobsFeature implements NodeFeature {
         local.restore(saved);
         registry.setLocal(local);
         saver = new ConsumerSaver<>(parts.node(), all -> files.save(FILE, all, SavedJob::encode), local::save, saved);
-        JobKind kind = new JobKind(parts.name(), local, registry, keys.watchers(), shown);
+        JobKind kind = new JobKind(parts.name(), local, registry, keys.watchers(), shown, outages);
         cluster = new ClusterConsumers<>(parts, registry, kind);
         parts.queries().serve(Question.Topic.JOBS, kind::answer);
     }

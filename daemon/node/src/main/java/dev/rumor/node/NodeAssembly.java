@@ -95,9 +95,9 @@ final class NodeAssembly {
         ConsumersFeature consumers = new ConsumersFeature(
                 parts, options.services().dataDir(), client -> security == null || security.mayConnect(client), log);
         doctor.addFindings(consumers.findings()::all);
-        JobsFeature jobs = new JobsFeature(parts, consumers.files(), log);
-        doctor.watchers().setJobFindings(jobs.local()::findings);
         RestartsFeature restarts = new RestartsFeature(host, name, keys.owned(), services, queries, log);
+        JobsFeature jobs = new JobsFeature(parts, consumers.files(), restarts::findOutage, log);
+        doctor.watchers().setJobFindings(jobs.local()::findings);
         doctor.addFindings(restarts::findings);
         doctor.addFindings(() -> jobs.local().findingsOfPacing(restarts::findProblem));
         rollouts.setRestarts(jobs.restarts());

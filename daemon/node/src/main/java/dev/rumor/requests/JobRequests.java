@@ -10,6 +10,7 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.Wait;
@@ -170,6 +171,15 @@ record JobRequests(ClientSession session) implements Jobs {
     @Override
     public CompletableFuture<RestartRequest.Reply> restart(RestartRequest step) {
         return ask(answer -> answer.succeeded(session.parts.restarts().request(step, rights())));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> restarting(String service, Pacing pacing) {
+        return ask(answer -> {
+            Checks.parse(() -> ServiceLimits.serviceName(service));
+            Checks.allow(rights().denial(Rights.Action.DISCOVER, service));
+            answer.succeeded(session.parts.restarts().restarting(service, pacing));
+        });
     }
 
     @Override

@@ -23,6 +23,8 @@ final class LocalRestarts {
     /// Until when the jobs of each service skip their turns.
     private final Map<String, Long> skips = new HashMap<>();
 
+    private final RestartLoops loops = new RestartLoops();
+
     LocalRestarts(RestartHost node) {
         this.node = node;
     }
@@ -75,6 +77,10 @@ final class LocalRestarts {
     boolean skips(String service) {
         Long end = skips.get(service);
         return end != null && node.nanos() - end < 0;
+    }
+
+    RestartLoops loops() {
+        return loops;
     }
 
     Stream<Restart> others(Restart own) {

@@ -7,7 +7,9 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.MemberList;
 import dev.rumor.host.TypedQuestion;
+import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
@@ -16,6 +18,7 @@ import dev.rumor.services.checks.CheckResults;
 import dev.rumor.wire.questions.RestartCodec;
 import dev.rumor.wire.questions.Turn;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +27,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,19 +38,19 @@ final class NodeRestartHost implements RestartHost {
     private final ServiceEngine services;
     private final MemberEntries<List<Turn>> entries;
     private final MemberQueries queries;
-    private final Executor loop;
+    private final FeatureHost node;
 
     NodeRestartHost(
             String name,
             ServiceEngine services,
             MemberEntries<List<Turn>> entries,
             MemberQueries queries,
-            Executor loop) {
+            FeatureHost node) {
         this.name = name;
         this.services = services;
         this.entries = entries;
         this.queries = queries;
-        this.loop = loop;
+        this.node = node;
     }
 
     @Override
@@ -165,6 +167,16 @@ final class NodeRestartHost implements RestartHost {
         return hosts;
     }
 
+    /// A host can have been a member several times, so its last removal counts.
+    @Override
+    public boolean isEvicted(String host) {
+        return node.subscriptions().logs().removals().values().stream()
+                .filter(each -> each.origin().name().equals(host))
+                .max(Comparator.comparingLong(Removal::removedMillis))
+                .filter(each -> each.reason() == Removal.Reason.EVICTED)
+                .isPresent();
+    }
+
     List<Turn> turns(String host) {
         return Optional.ofNullable(entries.of(host).get(""))
                 .map(MemberEntries.Known::entry)
@@ -211,7 +223,7 @@ final class NodeRestartHost implements RestartHost {
                                         .map(value -> new TurnRule.Host(
                                                 each, false, Set.copyOf(value.healthy()), value.turns())));
                     }
-                    loop.execute(() -> done.accept(all));
+                    node.tryPost(() -> done.accept(all));
                 });
     }
 

@@ -11,6 +11,7 @@ import dev.rumor.wire.questions.Turn.Phase;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -28,8 +29,8 @@ final class Restart {
     /// The first run also waits for this time, because a command can return before the old process has ended.
     private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// For how long the last healthy instance waits for one that was down.
-    private static final long RECOVERY_NANOS = Duration.ofSeconds(30).toNanos();
+    /// The entry announces `reload` this long before it runs, because the command can kill the host at once.
+    private static final long NOTICE_NANOS = Duration.ofSeconds(2).toNanos();
 
     /// The permission to run the commands.
     ///
@@ -57,8 +58,10 @@ final class Restart {
     /// A job with a permit has no turn if its instances were already down.
     private @Nullable Turn turn;
 
-    /// The job has reported a failure, and no success since. This outlasts the job.
-    private boolean hasFailed;
+    /// The last change that has failed, until the job reports a success. This outlasts the job.
+    private @Nullable String failedChange;
+    /// Whether the job has taken its turn for a change that it had not tried before.
+    private boolean isFirstAttempt;
 
     private boolean isForgotten;
 
@@ -94,7 +97,11 @@ final class Restart {
         mayRegister = isPermitted;
         leaseEndNanos = now + RestartRequest.LEASE.toNanos();
         isForgotten = false;
-        hasFailed = newest.step() == Step.FAILED || hasFailed && newest.step() != Step.DONE;
+        if (newest.step() == Step.FAILED || newest.step() == Step.DONE) {
+            failedChange = newest.step() == Step.FAILED ? newest.change() : null;
+        } else if (failedChange == null) {
+            all.loops().noteStep(job, newest, newest.step() == Step.RELOAD && step != Step.RELOAD, now);
+        }
         enter(newest.step());
         if (step == Step.RELOAD || step == Step.VERIFY) {
             unverifiedNanos = OptionalLong.of(now - newest.sinceReload().toNanos());
@@ -136,8 +143,9 @@ final class Restart {
             unverifiedNanos = OptionalLong.empty();
         }
         if (permit == null && turn != null && now - returnedNanos >= 0 && step != Step.RELOAD && step != Step.VERIFY) {
-            boolean isKept =
-                    hasFailed || step != Step.DONE && turn.phase() == Phase.KEPT || unverifiedNanos.isPresent();
+            boolean isKept = failedChange != null
+                    || step != Step.DONE && turn.phase() == Phase.KEPT
+                    || unverifiedNanos.isPresent();
             turn = isKept && !(isForgotten && step == Step.DONE) ? turn.with(Phase.KEPT) : null;
         }
         followRecovery(now);
@@ -150,8 +158,8 @@ final class Restart {
     }
 
     private void followRecovery(long now) {
-        if (step == Step.RELOAD) {
-            recoveryEndNanos = now + RECOVERY_NANOS;
+        if (step == Step.RELOAD && request != null) {
+            recoveryEndNanos = now + request.pacing().confirmTimeout().toNanos();
         } else if (!drains()
                 && known().stream().anyMatch(Instance::isHealthy)
                 && recoveryEndNanos - now > RETURN_NANOS) {
@@ -199,14 +207,31 @@ final class Restart {
         permit = null;
         if (isAlone()) {
             allow(true, Duration.ZERO); // the old process must not return the instance to discovery
-            recoveryEndNanos = node.nanos() + RECOVERY_NANOS;
-            recovery = known().stream()
-                    .filter(each -> !each.problem().isEmpty())
-                    .findFirst()
-                    .map(down -> new Turn(
-                            job, name(), restarts(), down.service(), current.change(), List.of(), Phase.RECOVERING, 0))
-                    .orElse(null);
+            recovery = expectRecovery(current).orElse(null);
+            recoveryEndNanos = node.nanos() + current.pacing().confirmTimeout().toNanos();
         }
+    }
+
+    /// Retries do not count, because those of several hosts could delay the last healthy instance for ever. A program
+    /// that registers itself has no instance while it is down.
+    private Optional<Turn> expectRecovery(RestartRequest current) {
+        Optional<String> service = known().isEmpty()
+                ? Optional.of(restarts().toLowerCase(Locale.ROOT)).filter(mayRegister)
+                : known().stream()
+                        .filter(each -> !each.problem().isEmpty())
+                        .map(Instance::service)
+                        .findFirst();
+        return service.filter(_ -> !current.change().equals(failedChange))
+                .map(each -> new Turn(
+                        job,
+                        name(),
+                        restarts(),
+                        each,
+                        current.change(),
+                        List.of(),
+                        Phase.RECOVERING,
+                        0,
+                        current.pacing().drain()));
     }
 
     /// The turn that the job needs now; empty if all its instances are down.
@@ -225,7 +250,8 @@ final class Restart {
                 current.change(),
                 turn != null && turn.instances().size() > ids.size() ? turn.instances() : ids,
                 Phase.WAITING,
-                ticket(current)));
+                ticket(current),
+                current.pacing().drain()));
     }
 
     /// A job that keeps a turn is the first to try a newer change, so that a value which is still bad reaches no
@@ -238,11 +264,13 @@ final class Restart {
     }
 
     private void take(Turn wanted) {
+        isFirstAttempt = turn == null || !turn.change().equals(wanted.change());
         turn = wanted.with(Phase.RESTARTING);
     }
 
     private void allow(boolean drains, Duration delay) {
-        boolean verifies = turn != null || hasFailed || known().stream().anyMatch(each -> !each.isFailing());
+        boolean verifies =
+                turn != null || failedChange != null || known().stream().anyMatch(each -> !each.isFailing());
         permit = new Permit(drains, node.nanos() + delay.toNanos(), verifies);
         wait = null;
     }
@@ -344,8 +372,9 @@ final class Restart {
     Stream<Turn> turns(boolean withClaim) {
         Stream<Turn> wanted = Optional.ofNullable(wait).stream()
                 .map(each -> withClaim && each.isClaiming() ? each.wanted().with(Phase.RESTARTING) : each.wanted());
-        return Stream.of(Optional.ofNullable(turn).stream(), Optional.ofNullable(recovery).stream(), wanted)
-                .flatMap(each -> each);
+        boolean isBeforeReload = isFirstAttempt && permit != null && permit.nanos() - node.nanos() > NOTICE_NANOS;
+        Stream<Turn> held = Stream.ofNullable(turn).map(each -> isBeforeReload ? each.with(Phase.DRAINING) : each);
+        return Stream.of(held, Optional.ofNullable(recovery).stream(), wanted).flatMap(each -> each);
     }
 
     Optional<TurnWait> waiting() {

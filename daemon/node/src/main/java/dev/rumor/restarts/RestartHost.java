@@ -41,6 +41,9 @@ interface RestartHost {
     /// The hosts that have an instance or a turn. Their turns can be outdated.
     List<TurnRule.Host> hosts(String service);
 
+    /// Whether an operator has removed this former member.
+    boolean isEvicted(String host);
+
     /// Asks the present ones of the other [#hosts]. The callback runs later.
     ///
     /// @param done gets each host that was asked, with an empty answer if it is silent

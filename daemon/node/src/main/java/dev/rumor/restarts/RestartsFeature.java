@@ -1,6 +1,7 @@
 package dev.rumor.restarts;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Pacing;
@@ -20,6 +21,7 @@ import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.wire.frame.MalformedException;
+import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.questions.RestartCodec;
 import dev.rumor.wire.questions.Turn;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /// Connects the restarts to the node. A node without restarts runs no timer for them.
@@ -56,6 +59,9 @@ public final class RestartsFeature implements NodeFeature {
 
     private Map<String, String> drained = Map.of();
     private volatile List<Finding> findings = List.of();
+    /// The values of `restarts` whose instances are starting without a turn.
+    private volatile Set<String> recovering = Set.of();
+
     private boolean isScheduled;
     private boolean isRestored;
     private volatile boolean isClosed;
@@ -73,7 +79,7 @@ public final class RestartsFeature implements NodeFeature {
         this.queries = queries;
         this.log = log;
         entries = new MemberEntries<>(node, name, TURNS, new OwnTurns(owned));
-        host = new NodeRestartHost(name, services, entries, queries, node::tryPost);
+        host = new NodeRestartHost(name, services, entries, queries, node);
         local = new LocalRestarts(host);
         owned.observe(TURNS.prefix(), entries);
         queries.serve(Question.Topic.RESTARTS, this::answer);
@@ -162,6 +168,26 @@ public final class RestartsFeature implements NodeFeature {
                 .filter(_ -> !pacing.confirms() && host.lacksCheck(pacing.restarts()));
     }
 
+    /// Why a job has not handled the keys that it has applied. The answer depends only on the present state of the
+    /// instances, so it also holds after a restart of the job or the daemon. Any thread can call this method.
+    public Optional<JobCodec.Answer> findOutage(Pacing pacing) {
+        List<RestartHost.Instance> found = host.instances(pacing.restarts()).orElse(List.of());
+        if (!found.isEmpty() && found.stream().allMatch(each -> each.problem().isEmpty())) {
+            return Optional.empty();
+        }
+        String outage =
+                MalformedException.quote(pacing.restarts()) + (found.isEmpty() ? " is not registered" : " is down");
+        return Optional.of(
+                recovering.contains(pacing.restarts())
+                        ? new JobCodec.Answer(State.RESTARTING.label(), "restarted, but " + outage, Optional.empty())
+                        : new JobCodec.Answer(State.FAILING.label(), "failing: " + outage, Optional.empty()));
+    }
+
+    /// See [TurnRule#restarting].
+    public List<String> restarting(String service, Pacing pacing) {
+        return TurnRule.restarting(host.hosts(service.toLowerCase(Locale.ROOT)), pacing.drain());
+    }
+
     /// Any thread can call this method.
     public void jobRemoved(String job) {
         node.tryPost(() -> local.forget(job));
@@ -194,6 +220,10 @@ public final class RestartsFeature implements NodeFeature {
                                     each -> "the job " + MalformedException.quote(each.getValue()) + " restarts it")));
         }
         findings = local.all().flatMap(each -> findStandstill(each).stream()).toList();
+        recovering = local.turns().stream()
+                .filter(each -> each.phase() == Turn.Phase.RECOVERING)
+                .map(Turn::restarts)
+                .collect(Collectors.toSet());
         entries.publish();
         if (!local.isEmpty()) {
             schedule();
@@ -211,14 +241,29 @@ public final class RestartsFeature implements NodeFeature {
                 name,
                 "the job " + MalformedException.quote(job) + ": no turn has ended for "
                         + Quantity.format(Duration.ofSeconds(time.toSeconds())) + ", and it is " + wait.describe(),
-                "correct or revert the change, or write a key again if these hosts are lost; in an emergency, run:"
+                "correct or revert the change; evict a lost host, or write a key again if it is no member;"
+                        + " in an emergency, run:"
                         + " rumor service skip-turns "
                         + wait.wanted().service());
     }
 
     /// Any thread can call this method.
     public List<Finding> findings() {
-        return findings;
+        return Stream.concat(
+                        findings.stream(),
+                        local.loops().find(host.nanos()).stream().map(this::finding))
+                .toList();
+    }
+
+    private Finding finding(RestartLoops.Series loop) {
+        return new Finding(
+                Finding.Severity.WARNING,
+                WatcherStates.KIND,
+                name,
+                "the job " + MalformedException.quote(loop.job()) + ": it has restarted its program " + loop.restarts()
+                        + " times without a rest",
+                "find the source that keeps changing: a restart may write a key, register another port,"
+                        + " or fail the check of a listed service");
     }
 
     /// Until it has its entry, this member does not know its turns, and is silent.

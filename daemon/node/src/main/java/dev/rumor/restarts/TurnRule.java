@@ -3,6 +3,7 @@ package dev.rumor.restarts;
 import dev.rumor.client.Pacing;
 import dev.rumor.wire.questions.Turn;
 import dev.rumor.wire.questions.Turn.Phase;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// A job gets a turn if the limit has room for it. Kept turns can fill the limit, so it also gets one if no other job
 /// is restarting, and its change has cost no other job a turn. The last healthy instance waits while another one is
-/// recovering, because its restart interrupts the service.
+/// starting, because its restart interrupts the service.
 final class TurnRule {
 
     /// One host, as far as it concerns the service.
@@ -33,6 +34,7 @@ final class TurnRule {
     /// @param drains false if no other instance would remain in discovery
     /// @param holders the hosts of the other turns
     /// @param failed those of them whose turns are kept
+    /// @param starting the hosts without a turn for whose instances the job waits
     /// @param instances the number of which the limit is a share
     record Verdict(
             boolean isAllowed,
@@ -41,6 +43,7 @@ final class TurnRule {
             boolean drains,
             List<String> holders,
             List<String> failed,
+            List<String> starting,
             int instances) {}
 
     private record Instance(String host, String id) {}
@@ -72,7 +75,7 @@ final class TurnRule {
     private final Set<Job> restarting = new HashSet<>();
     private final Map<String, Set<Job>> byChange = new HashMap<>();
 
-    private boolean hasRecovery;
+    private final List<Entry> recovering = new ArrayList<>();
 
     private TurnRule(Entry own, Collection<Host> hosts) {
         this.own = own;
@@ -82,13 +85,15 @@ final class TurnRule {
             }
             for (Turn turn : host.turns()) {
                 Entry entry = new Entry(host.name(), turn);
-                if (turn.phase() == Phase.RECOVERING) {
-                    hasRecovery |= !host.isAbsent() && !entry.job().equals(own.job());
-                } else if (turn.phase() != Phase.WAITING) {
+                if (turn.isHeld()) {
                     // Nobody knows whether the restart has killed an absent host.
                     grant(host.isAbsent() ? new Entry(host.name(), turn.with(Phase.KEPT)) : entry);
-                } else if (!host.isAbsent() && !entry.job().equals(own.job()) && Entry.QUEUE.compare(entry, own) < 0) {
-                    ahead.add(entry);
+                } else if (!host.isAbsent() && !entry.job().equals(own.job())) {
+                    if (turn.phase() == Phase.RECOVERING) {
+                        recovering.add(entry);
+                    } else if (Entry.QUEUE.compare(entry, own) < 0) {
+                        ahead.add(entry);
+                    }
                 }
             }
         }
@@ -99,7 +104,7 @@ final class TurnRule {
         granted.add(entry);
         entry.instances().forEach(taken::add);
         byChange.computeIfAbsent(entry.turn.change(), _ -> new HashSet<>()).add(entry.job());
-        if (entry.turn.phase() == Phase.RESTARTING) {
+        if (entry.turn.isActive()) {
             restarting.add(entry.job());
         }
     }
@@ -109,12 +114,27 @@ final class TurnRule {
         return new TurnRule(new Entry(host, wanted), hosts).decide(pacing);
     }
 
+    /// The instances that a job with this `drain` keeps in its files, as `HOST/ID`. So the job follows a turn only if
+    /// the turn drains longer, which cannot hold for each job of a circle. A waiting job counts, because its entry
+    /// can arrive after the first effect of its turn.
+    static List<String> restarting(Collection<Host> hosts, Duration drain) {
+        return hosts.stream()
+                .filter(host -> !host.isAbsent())
+                .flatMap(host -> host.turns().stream()
+                        .filter(turn -> turn.isActive() || turn.phase() == Phase.WAITING)
+                        .filter(turn -> turn.drain().compareTo(drain) <= 0)
+                        .flatMap(turn -> turn.instances().stream())
+                        .map(id -> host.name() + "/" + id))
+                .toList();
+    }
+
     private Verdict decide(Pacing pacing) {
         // Instances that are down or beyond a partition take no requests, so they give no further turns.
         int instances = countWith(healthy.stream());
         int limit = pacing.limitOf(instances);
         boolean drains = leavesHealthyInstance();
-        boolean isAllowed = allows(own, limit) && (drains || !hasRecovery);
+        List<String> starting = drains ? List.of() : hostsOf(recovering.stream());
+        boolean isAllowed = allows(own, limit) && starting.isEmpty() && (drains || isAlone(own));
         List<String> holders = hostsOf(others());
         List<String> failed = hostsOf(others().filter(each -> each.turn.phase() == Phase.KEPT));
         for (Entry each : ahead) {
@@ -123,7 +143,14 @@ final class TurnRule {
             }
         }
         return new Verdict(
-                isAllowed, isAllowed && allows(own, limit), ahead.isEmpty(), drains, holders, failed, instances);
+                isAllowed,
+                isAllowed && allows(own, limit),
+                ahead.isEmpty(),
+                drains,
+                holders,
+                failed,
+                starting,
+                instances);
     }
 
     private int countWith(Stream<Instance> further) {
@@ -134,13 +161,15 @@ final class TurnRule {
     private boolean allows(Entry wanted, int limit) {
         Set<Job> ofChange = byChange.getOrDefault(wanted.turn.change(), Set.of());
         return countWith(wanted.instances()) <= limit
-                || restarting.stream().allMatch(wanted.job()::equals)
-                        && (ofChange.isEmpty() || ofChange.contains(wanted.job()));
+                || isAlone(wanted) && (ofChange.isEmpty() || ofChange.contains(wanted.job()));
+    }
+
+    private boolean isAlone(Entry wanted) {
+        return restarting.stream().allMatch(wanted.job()::equals);
     }
 
     private boolean leavesHealthyInstance() {
-        Set<Instance> leaving = Stream.concat(
-                        Stream.of(own), granted.stream().filter(each -> each.turn.phase() == Phase.RESTARTING))
+        Set<Instance> leaving = Stream.concat(Stream.of(own), granted.stream().filter(each -> each.turn.isActive()))
                 .flatMap(Entry::instances)
                 .collect(Collectors.toSet());
         return !leaving.containsAll(healthy);

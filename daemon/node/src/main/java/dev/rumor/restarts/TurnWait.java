@@ -39,8 +39,8 @@ final class TurnWait {
     private final RestartHost node;
     private final Supplier<List<Host>> view;
 
-    /// The hosts that have become absent in a turn for this change. The cluster removes some of them after a minute,
-    /// together with their entries.
+    /// The hosts that have become absent after they may have run `reload` for this change. The cluster removes some of
+    /// them after a minute, together with their entries.
     private final Map<String, Host> lost = new HashMap<>();
 
     private Turn wanted;
@@ -120,12 +120,13 @@ final class TurnWait {
                 lost.put(each.name(), each);
             }
         }
+        lost.keySet().removeIf(name -> !hosts.containsKey(name) && node.isEvicted(name));
         hosts.putAll(lost);
         return hosts;
     }
 
     private boolean isSpentOnChange(Turn turn) {
-        return turn.isHeld() && turn.change().equals(wanted.change());
+        return turn.isHeld() && turn.phase() != Phase.DRAINING && turn.change().equals(wanted.change());
     }
 
     private void answered(Map<String, Optional<Host>> answers) {
@@ -154,7 +155,8 @@ final class TurnWait {
                         host.healthy().stream(), host.turns().stream().flatMap(turn -> turn.instances().stream())))
                 .distinct()
                 .toList();
-        Turn any = new Turn(0, "", "", wanted.service(), "", ids.isEmpty() ? List.of("") : ids, Phase.RESTARTING, 0);
+        Turn any = new Turn(
+                0, "", "", wanted.service(), "", ids.isEmpty() ? List.of("") : ids, Phase.RESTARTING, 0, Duration.ZERO);
         return new Host(name, false, Set.of(), List.of(any));
     }
 
@@ -176,6 +178,9 @@ final class TurnWait {
         List<String> parts = new ArrayList<>();
         if (last != null && !last.holders().isEmpty()) {
             parts.add("held by " + ReaderText.abridge(last.holders()));
+        }
+        if (last != null && !last.starting().isEmpty()) {
+            parts.add("the only other instances are starting on " + ReaderText.abridge(last.starting()));
         }
         if (!silent.isEmpty()) {
             parts.add("no answer from " + ReaderText.abridge(silent));

@@ -9,6 +9,7 @@
 /// |---|---|
 /// | `TurnRule` | decides whether a job may have a turn |
 /// | `LocalRestarts`, `Restart` | the restarts of this node, and the steps of one |
+/// | `RestartLoops` | finds the jobs that restart without a rest |
 /// | `RestartHost` | all that these need from a node; they have no clock, thread or I/O |
 /// | `RestartsFeature` | connects them to the node, and runs their timer |
 /// | `NodeRestartHost` | reads the catalogue and the entries, and asks the members |

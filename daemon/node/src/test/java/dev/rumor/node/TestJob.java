@@ -9,6 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -27,6 +28,7 @@ public final class TestJob implements AutoCloseable {
     private final String prefix;
     private final WatchReporter reporter;
     private String directory = "/live";
+    private Optional<Pacing> pacing = Optional.empty();
     private KeyWatch watch;
 
     private final Map<String, KeyValue> values = new HashMap<>();
@@ -58,6 +60,11 @@ public final class TestJob implements AutoCloseable {
 
     public TestJob in(String path) {
         directory = path;
+        return this;
+    }
+
+    public TestJob with(Pacing settings) {
+        pacing = Optional.of(settings);
         return this;
     }
 
@@ -117,7 +124,14 @@ public final class TestJob implements AutoCloseable {
     }
 
     private JobReport describe(JobReport.Result result) {
-        return new JobReport("/jobs/" + name + ".toml", directory, List.of(prefix), List.of(), result);
+        return new JobReport(
+                "/jobs/" + name + ".toml",
+                directory,
+                List.of(prefix),
+                List.of(),
+                result,
+                pacing,
+                JobReport.Activity.IDLE);
     }
 
     @Override

@@ -48,6 +48,7 @@ final class RestartFleet {
 
     int maxDelayMillis = MAX_DELAY_MILLIS;
     int retryMillis = 20_000;
+    int minStartMillis = 1_000;
     long now;
     private long events;
     private long splitMillis = -DETECTION_MILLIS;
@@ -122,6 +123,7 @@ final class RestartFleet {
         boolean hasJob = true;
         boolean isInMaintenance;
         boolean canWrite = true;
+        boolean isEvicted;
 
         /// Whether the job returns to working files after a failure.
         boolean repairsBad;
@@ -239,7 +241,7 @@ final class RestartFleet {
             boolean wasRunning = isRunning() && !isInMaintenance;
             enter(Step.RELOAD);
             running = attempted;
-            healthyMillis = now + 1_000 + random.nextInt(4_000);
+            healthyMillis = now + minStartMillis + random.nextInt(4_000);
             if (wasRunning) {
                 onRestart.accept(this);
             }
@@ -326,6 +328,11 @@ final class RestartFleet {
                 }
             }
             after(end + 1, () -> done.accept(answers));
+        }
+
+        @Override
+        public boolean isEvicted(String host) {
+            return machines.get(Integer.parseInt(host.substring(1))).isEvicted;
         }
 
         @Override

@@ -4,16 +4,19 @@ import static dev.rumor.restarts.RestartFleet.BAD;
 import static dev.rumor.restarts.RestartFleet.FATAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RestartRequest.Step;
 import dev.rumor.restarts.RestartFleet.Machine;
 import dev.rumor.wire.questions.Turn;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -146,6 +149,102 @@ class RestartFleetTest {
                 .singleElement()
                 .asString()
                 .matches("waiting for its turn: held by n\\d, n\\d");
+    }
+
+    private void setTimes(int drainSeconds, int confirmSeconds) {
+        fleet.pacing = new Pacing(
+                "shop",
+                "25%",
+                Duration.ofSeconds(drainSeconds),
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(confirmSeconds),
+                false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, true", "false, true, true", "true, false, false", "true, true, true"})
+    void aRemovalFreesATurnAfterAnEvictionOrBeforeTheReload(boolean hasReloaded, boolean isEvicted, boolean isFreed) {
+        start(4, 1);
+        setTimes(10, 10);
+        fleet.write(hasReloaded ? FATAL : "good");
+        Machine lost = await(Machine::isDrained);
+        fleet.run(hasReloaded ? 15_000 : 3_000);
+        lost.crash();
+        fleet.run(60_000);
+        assertThat(fleet.count(each -> !each.running.equals("first") && each != lost))
+                .isZero();
+
+        lost.isEvicted = isEvicted;
+        lost.remove();
+        fleet.run(60_000);
+
+        assertThat(fleet.count(each -> !each.running.equals("first") && each != lost) > 0)
+                .isEqualTo(isFreed);
+    }
+
+    @Test
+    void aRemovalDuringTheDrainingOfARetryDoesNotFreeTheTurn() {
+        start(4, 1);
+        setTimes(10, 10);
+        fleet.machines.forEach(each -> each.repairsBad = true);
+        fleet.write(BAD);
+        Machine lost = await(each -> each.step == Step.FAILED);
+        await(each -> each.step == Step.WAIT && each.isDrained());
+        fleet.run(3_000);
+        lost.crash();
+        fleet.run(60_000);
+
+        lost.remove();
+        fleet.run(60_000);
+
+        assertThat(fleet.count(each -> each.running.equals("first"))).isEqualTo(3);
+    }
+
+    @Test
+    void theLastHealthyInstanceWaitsAsLongAsAnotherMayNeedToStart() {
+        start(2, 1);
+        setTimes(1, 120);
+        fleet.minStartMillis = 100_000;
+        fleet.machines.getFirst().running = BAD;
+        fleet.run(5_000);
+
+        fleet.machines.forEach(each -> each.wanted = "fix");
+        fleet.run(90_000);
+
+        assertThat(fleet.machines.getLast().request().description()).endsWith("are starting on n0");
+        fleet.onRestart = machine -> assertThat(machine.isDrained()).isTrue();
+        awaitChange("fix");
+    }
+
+    @Test
+    void theRetriesOfADownInstanceDoNotDelayTheLastHealthyOne() {
+        start(2, 1);
+        fleet.retryMillis = 0;
+        fleet.onRestart = _ -> {}; // the retries take no turn, so the limit does not apply
+        Machine broken = fleet.machines.getFirst();
+        broken.isInMaintenance = true;
+        broken.wanted = BAD;
+        await(each -> each.step == Step.FAILED);
+
+        fleet.machines.getLast().wanted = "other";
+
+        await(each -> each.running.equals("other"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 60, 0", "10, 60, 1", "10, 400, 0"})
+    void tenRestartsWithoutARestAreALoop(int restarts, int pauseSeconds, int loops) {
+        start(2, 1);
+        Machine first = fleet.machines.getFirst();
+        for (int k = 0; k < restarts; k++) {
+            fleet.run(pauseSeconds * 1_000L);
+            fleet.write("value " + k);
+            awaitChange("value " + k);
+        }
+
+        assertThat(first.daemon.loops().find(first.nanos())).hasSize(loops);
+        fleet.run(400_000);
+        assertThat(first.daemon.loops().find(first.nanos())).isEmpty();
     }
 
     @Test

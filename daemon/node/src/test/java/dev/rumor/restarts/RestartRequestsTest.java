@@ -10,6 +10,7 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientProcess;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Finding;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.Pacing;
@@ -144,6 +145,76 @@ class RestartRequestsTest {
         await().until(() -> healthy(n1) == 2 && healthy(n2) == 2);
         assertThat(send(n2, Step.FAILED).hasTurn()).isTrue();
         assertThat(send(n1, Step.WAIT).isReady()).isFalse();
+    }
+
+    @Test
+    void anEvictionFreesATurn() {
+        takeTurn(n2);
+        await().until(() -> send(n2, Step.RELOAD).hasTurn()
+                && send(n1, Step.WAIT).description().endsWith("held by n2"));
+        n2.close();
+        await().until(() -> !send(n1, Step.WAIT).isReady()
+                && n1.instances("shop").getLast().member().isAbsent());
+        await().during(Duration.ofSeconds(1)).until(() -> !send(n1, Step.WAIT).isReady());
+
+        try (RumorClient client = TestJob.connect(n1)) {
+            client.evict("n2", true);
+        }
+
+        takeTurn(n1);
+    }
+
+    private String result(Rumor node) {
+        try (RumorClient client = TestJob.connect(node)) {
+            ConsumerResult result = client.awaitJobs(List.of("shop/password"), Duration.ofSeconds(1))
+                    .getFirst();
+            return result.state() + " " + result.description();
+        }
+    }
+
+    @Test
+    void aJobHasNotHandledAChangeUntilItsInstanceIsUp() {
+        try (TestJob job = new TestJob(n1, "job", "shop/").with(pacing());
+                RumorClient client = TestJob.connect(n1)) {
+            client.updateCheck("service:one", CheckStatus.CRITICAL, "");
+            TestJob.set(n1, "shop/password", "wrong");
+            job.succeed();
+            await().until(() -> result(n1), "FAILING failing: 'shop' is down"::equals);
+
+            assertThat(send(n1, Step.WAIT)).isEqualTo(new Reply(true, false, ""));
+            assertThat(result(n1)).isEqualTo("RESTARTING restarted, but 'shop' is down");
+
+            client.deregister("one");
+            await().until(() -> result(n1).endsWith("'shop' is not registered"));
+
+            register(n1, SHOP);
+            await().until(() -> result(n1).startsWith("HANDLED"));
+        }
+    }
+
+    @Test
+    void otherHostsKnowTheInstancesOfATurn() {
+        takeTurn(n2);
+
+        await().until(() -> send(n2, Step.RELOAD).hasTurn()
+                && jobsWith(n1, "discover shop")
+                        .restarting("SHOP", pacing())
+                        .join()
+                        .equals(List.of("n2/one")));
+        assertThatThrownBy(() -> jobsWith(n1, "register shop")
+                        .restarting("stock", pacing())
+                        .join())
+                .hasMessageContaining("lacks the right 'discover'");
+    }
+
+    @Test
+    void doctorReportsAJobThatRestartsWithoutARest() {
+        for (int k = 0; k < 10; k++) {
+            send(n1, Step.RELOAD);
+            send(n1, Step.DONE);
+        }
+
+        assertThat(findings()).contains("the job 'job': it has restarted its program 10 times without a rest");
     }
 
     @Test

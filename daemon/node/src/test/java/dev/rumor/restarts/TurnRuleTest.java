@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TurnRuleTest {
 
     private static Turn turn(String change, Phase phase, long ticket) {
-        return new Turn(1, "job", "shop", "shop", change, List.of("shop"), phase, ticket);
+        return new Turn(1, "job", "shop", "shop", change, List.of("shop"), phase, ticket, Duration.ofSeconds(5));
     }
 
-    private static Verdict decide(String letters, String limit) {
+    private static List<Host> hosts(String letters) {
         List<Host> hosts = new ArrayList<>();
         for (char letter : letters.toCharArray()) {
             List<Turn> turns = switch (letter) {
@@ -39,8 +39,12 @@ class TurnRuleTest {
             Set<String> healthy = "dkoc".indexOf(letter) < 0 ? Set.of("shop") : Set.of();
             hosts.add(new Host("n" + hosts.size(), "ax".indexOf(letter) >= 0, healthy, turns));
         }
+        return hosts;
+    }
+
+    private static Verdict decide(String letters, String limit) {
         Pacing pacing = new Pacing("shop", limit, Duration.ZERO, Duration.ZERO, Duration.ZERO, false);
-        return TurnRule.decide("n0", turn("new", Phase.WAITING, 2), pacing, hosts);
+        return TurnRule.decide("n0", turn("new", Phase.WAITING, 2), pacing, hosts(letters));
     }
 
     @ParameterizedTest
@@ -64,6 +68,7 @@ class TurnRuleTest {
             hhhhhkoo | 25% | false | unless it fails too
             hhcc     | 25% | true  | a recovery takes no turn
             hccc     | 25% | false | but the last healthy instance waits for it
+            hr       | 2   | false | and for a restart within the limit
             kkhh     | 25% | true  | a holder can repeat its change
             kkrh     | 25% | false | but not beyond the limit during another restart
             """)
@@ -81,6 +86,14 @@ class TurnRuleTest {
     @CsvSource({"h, false", "hd, false", "ha, false", "hr, false", "hh, true", "hw, true"})
     void theLastHealthyInstanceStaysInDiscovery(String hosts, boolean drains) {
         assertThat(decide(hosts, "100%").drains()).isEqualTo(drains);
+    }
+
+    @Test
+    void aJobKeepsTheInstancesOfRunningTurnsUnlessTheyDrainLonger() {
+        List<Host> hosts = hosts("hwrkxcd");
+
+        assertThat(TurnRule.restarting(hosts, Duration.ofSeconds(5))).containsExactly("n1/shop", "n2/shop");
+        assertThat(TurnRule.restarting(hosts, Duration.ofSeconds(4))).isEmpty();
     }
 
     @Test

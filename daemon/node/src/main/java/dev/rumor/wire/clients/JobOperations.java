@@ -7,6 +7,7 @@ import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.Pacing;
 import dev.rumor.client.RestartRequest;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.client.protocol.JobMapper;
@@ -67,6 +68,19 @@ final class JobOperations {
             limits -> limits.with(
                     RetainJobsRequest.getDescriptor(), RetainJobsRequest.JOBS_FIELD_NUMBER, JobFiles.MAX_DEFINITIONS));
 
+    record Listing(String service, Pacing pacing) {}
+
+    static final ClientOperation<Listing, List<String>> RESTARTING = new ClientOperation<>(
+            "restart",
+            "restart",
+            Size.LARGE,
+            request -> !request.getRestart().getListedService().isEmpty(),
+            request -> new Listing(
+                    request.getRestart().getListedService(),
+                    JobMapper.fromProtobuf(request.getRestart().getPacing())),
+            (caller, listing) -> caller.session().jobs().restarting(listing.service(), listing.pacing()),
+            (reply, _, instances) -> reply.getRestartBuilder().addAllRestarting(instances));
+
     static final ClientOperation<RestartRequest, RestartRequest.Reply> RESTART = new ClientOperation<>(
             "restart",
             "restart",
@@ -85,7 +99,7 @@ final class JobOperations {
             (caller, request) -> caller.session().jobs().skipTurns(request.getService()),
             (reply, _, hosts) -> reply.getSkipTurnsBuilder().addAllHosts(hosts));
 
-    static final List<ClientOperation<?, ?>> ALL = List.of(LIST, AWAIT, RETAIN, RESTART, SKIP_TURNS);
+    static final List<ClientOperation<?, ?>> ALL = List.of(LIST, AWAIT, RETAIN, RESTARTING, RESTART, SKIP_TURNS);
 
     private JobOperations() {}
 

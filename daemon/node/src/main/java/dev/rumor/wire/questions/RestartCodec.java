@@ -4,6 +4,7 @@ import dev.rumor.client.ServiceLimits;
 import dev.rumor.proto.entries.v1.RestartsValue;
 import dev.rumor.proto.peer.v2.RestartsQuery;
 import dev.rumor.wire.frame.FieldLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +61,8 @@ public final class RestartCodec {
                     .setChange(each.change())
                     .addAllInstances(each.instances())
                     .setPhase(each.phase().label())
-                    .setTicket(each.ticket());
+                    .setTicket(each.ticket())
+                    .setDrainMs(each.drain().toMillis());
         }
         return all.build().toByteArray();
     }
@@ -87,6 +89,7 @@ public final class RestartCodec {
                         .filter(each -> each.label().equals(turn.getPhase()))
                         .findAny()
                         .orElse(Turn.Phase.RESTARTING),
-                turn.getTicket());
+                turn.getTicket(),
+                Duration.ofMillis(turn.hasDrainMs() ? turn.getDrainMs() : Long.MAX_VALUE));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.wire.questions;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param service in lower case
 /// @param instances the ids of those that the job restarts
 /// @param ticket orders the waiting jobs
+/// @param drain see [dev.rumor.client.Pacing#drain]
 @NullMarked
 public record Turn(
         long job,
@@ -21,12 +23,15 @@ public record Turn(
         String change,
         List<String> instances,
         Phase phase,
-        long ticket) {
+        long ticket,
+        Duration drain) {
 
     public static final int MAX_INSTANCES = 64;
 
     public enum Phase {
         WAITING,
+        /// The job has its turn, and will not run `reload` before the other members know the next phase.
+        DRAINING,
         RESTARTING,
         /// The change has failed, or has left an instance down.
         KEPT,
@@ -39,14 +44,19 @@ public record Turn(
     }
 
     public boolean isHeld() {
-        return phase == Phase.RESTARTING || phase == Phase.KEPT;
+        return isActive() || phase == Phase.KEPT;
+    }
+
+    /// Whether the job is using its turn.
+    public boolean isActive() {
+        return phase == Phase.DRAINING || phase == Phase.RESTARTING;
     }
 
     public Turn with(Phase next) {
-        return new Turn(job, name, restarts, service, change, instances, next, ticket);
+        return new Turn(job, name, restarts, service, change, instances, next, ticket, drain);
     }
 
     public Turn withChange(String newest) {
-        return new Turn(job, name, restarts, service, newest, instances, phase, ticket);
+        return new Turn(job, name, restarts, service, newest, instances, phase, ticket, drain);
     }
 }

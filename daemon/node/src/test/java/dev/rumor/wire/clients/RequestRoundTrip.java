@@ -137,6 +137,8 @@ public final class RequestRoundTrip {
                 request.setAttempt(
                         ClientSide.encode(asked.consumer(), asked.process(), asked.connection(), asked.attempt()));
             case RestartRequest step -> request.setRestart(ClientSide.encode(step));
+            case JobOperations.Listing listing ->
+                request.setRestart(ClientSide.encode(listing.service(), listing.pacing()));
             case JobOperations.Retention kept ->
                 request.setRetainJobs(
                         ClientSide.encode(kept.files()).toBuilder().setProcess(ClientSide.encode(kept.process())));

@@ -57,7 +57,11 @@ record Instance(
 
     /// Orders the instances, and names them in messages.
     String key() {
-        return service() + "/" + texts.get("member") + "/" + texts.get("id");
+        return service() + "/" + memberAndId();
+    }
+
+    String memberAndId() {
+        return texts.get("member") + "/" + texts.get("id");
     }
 
     String service() {

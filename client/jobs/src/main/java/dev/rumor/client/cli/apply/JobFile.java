@@ -98,7 +98,7 @@ final class JobFile {
         Job.Target target = target(identity.isPresent(), directories);
         Optional<String> restarts = settings.text(RESTARTS, Pacing::parseName);
         Job.Commands commands = commands(restarts.isPresent());
-        return new Job(name, sources, patterns, local, identity, target, commands, pacing(restarts, sources, commands));
+        return new Job(name, sources, patterns, local, identity, target, commands, pacing(restarts, commands));
     }
 
     private Job.Sources sources() {
@@ -218,7 +218,7 @@ final class JobFile {
         return text.matches("0m?s?") ? Duration.ZERO : Quantity.parseTimeout(text);
     }
 
-    private Optional<Pacing> pacing(Optional<String> restarts, Job.Sources sources, Job.Commands commands) {
+    private Optional<Pacing> pacing(Optional<String> restarts, Job.Commands commands) {
         Optional<String> limit = settings.textOrNumber("restart_limit", Pacing::parseLimit);
         Optional<Duration> drain = settings.text("drain", JobFile::timeOrZero);
         if (restarts.isEmpty()) {
@@ -231,11 +231,6 @@ final class JobFile {
             throw settings.error(RESTARTS, "needs a 'reload' that restarts the program");
         } else if (restarts.get().startsWith(SERVICE)) {
             throw settings.error(RESTARTS, "must be the name of the service, without '" + SERVICE + "'");
-        } else if (sources.services().contains(restarts.get().toLowerCase(Locale.ROOT))) {
-            throw settings.error(
-                    RESTARTS,
-                    "the job also has the source '" + SERVICE + restarts.get()
-                            + "', so each restart would cause further ones; let the program find its peers in DNS");
         }
         return Optional.of(new Pacing(
                 restarts.get(),

@@ -166,7 +166,7 @@ final class JobRun implements AutoCloseable {
                         node.identity(false),
                         log);
                 CommandGate gate = new CommandGate(watch, () -> scope.ifPresent(watch::reportScope));
-                JobSources opened = new JobSources(watch, job.sources().services())) {
+                JobSources opened = new JobSources(watch, job)) {
             JobUpdater updater =
                     new JobUpdater(layers, files, node.environment(), this::awaitPause, reloads, interruptions, log);
             status.setListener(reporter::reportNow);

@@ -3,6 +3,8 @@ package dev.rumor.client.cli.apply;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.LocalHost;
+import dev.rumor.client.Pacing;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -19,10 +21,12 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
 
 /// Receives the keys and the services of a job on threads of their own, and keeps only their newest state.
 @NullMarked
@@ -34,6 +38,8 @@ final class JobSources implements AutoCloseable {
 
     private final KeyWatch keyWatch;
     private final List<String> services;
+    private final Optional<Pacing> pacing;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final List<ServiceWatch> serviceWatches = new CopyOnWriteArrayList<>();
     private final Map<String, Map<String, Instance>> instances = new HashMap<>();
     private @Nullable KeyState keys;
@@ -46,9 +52,10 @@ final class JobSources implements AutoCloseable {
     /// The return to the stable values protects this host, so it does not wait for the pause.
     private boolean hasWithdrawal;
 
-    JobSources(KeyWatch keyWatch, List<String> services) {
+    JobSources(KeyWatch keyWatch, Job job) {
         this.keyWatch = keyWatch;
-        this.services = services;
+        services = job.sources().services();
+        pacing = job.pacing();
     }
 
     /// @param cursor of the last keys that an earlier process has applied
@@ -63,12 +70,43 @@ final class JobSources implements AutoCloseable {
             // The watch of the keys already logs a lost connection.
             ServiceWatch watch = ServiceWatch.open(service, node.addresses(), node.options(), message -> {});
             serviceWatches.add(watch);
-            follow(watch, all -> setInstances(service, Instance.healthy(all)));
+            if (pacing.isPresent()) {
+                ListedInstances listed = new ListedInstances(
+                        () -> askForRestarting(node, service, pacing.get()), all -> setInstances(service, all));
+                follow(watch, listed::update);
+                startThread(() -> refreshUntilClosed(listed));
+            } else {
+                follow(watch, all -> setInstances(service, Instance.healthy(all)));
+            }
+        }
+    }
+
+    /// Without an answer, the job lists only healthy instances, so that a real change still arrives. A daemon of 0.6
+    /// refuses the question.
+    private static List<String> askForRestarting(NodeOptions node, String service, Pacing pacing) {
+        try (RumorClient client = node.connect()) {
+            return client.restartingInstances(service, pacing);
+        } catch (RumorException | ParameterException e) {
+            return List.of();
+        }
+    }
+
+    private void refreshUntilClosed(ListedInstances listed) {
+        try {
+            while (!closed.await(1, TimeUnit.SECONDS)) {
+                listed.refresh();
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
         }
     }
 
     private <T> void follow(Iterator<T> watch, Consumer<T> receiver) {
-        Thread thread = new Thread(() -> watch.forEachRemaining(receiver), "rumor-job-source");
+        startThread(() -> watch.forEachRemaining(receiver));
+    }
+
+    private void startThread(Runnable task) {
+        Thread thread = new Thread(task, "rumor-job-source");
         thread.setUncaughtExceptionHandler((any, e) ->
                 fail(e instanceof RumorException known ? known : RumorException.failed(StepFailure.describe(e))));
         thread.setDaemon(true);
@@ -175,6 +213,7 @@ final class JobSources implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.countDown();
         keyWatch.close();
         serviceWatches.forEach(ServiceWatch::close);
     }

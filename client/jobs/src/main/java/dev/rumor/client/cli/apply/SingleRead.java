@@ -27,7 +27,7 @@ record SingleRead(Layers layers, NodeOptions node, ClientIdentity identity, Stri
                 JobSources opened = new JobSources(
                         reporter.openJob(
                                 job.name(), layers.watched(), false, node.addresses(), node.options(), identity, log),
-                        job.sources().services())) {
+                        job)) {
             opened.start(node, cursor, state -> {});
             return task.run(opened);
         }

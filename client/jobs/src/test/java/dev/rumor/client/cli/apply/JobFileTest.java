@@ -70,11 +70,10 @@ class JobFileTest {
     }
 
     @Test
-    void aJobCannotFollowTheServiceThatItRestarts() throws IOException {
+    void aJobCanFollowTheServiceThatItRestarts() throws IOException {
         assertThat(read("a.toml", "sources = ['a/', 'service:shop']\nreload = 'x'\nrestarts = 'Shop'")
-                        .errors()
-                        .get("a"))
-                .contains("line 3: restarts: ", "each restart would cause further ones");
+                        .jobs())
+                .containsOnlyKeys("a");
     }
 
     @Test
