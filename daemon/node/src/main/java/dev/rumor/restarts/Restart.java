@@ -160,9 +160,7 @@ final class Restart {
     private void followRecovery(long now) {
         if (step == Step.RELOAD && request != null) {
             recoveryEndNanos = now + request.pacing().confirmTimeout().toNanos();
-        } else if (!drains()
-                && known().stream().anyMatch(Instance::isHealthy)
-                && recoveryEndNanos - now > RETURN_NANOS) {
+        } else if (!drains() && unverifiedNanos.isEmpty() && recoveryEndNanos - now > RETURN_NANOS) {
             recoveryEndNanos = now + RETURN_NANOS;
         }
         recovery = now - recoveryEndNanos < 0 ? recovery : null;

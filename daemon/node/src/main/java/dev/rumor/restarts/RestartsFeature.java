@@ -168,19 +168,23 @@ public final class RestartsFeature implements NodeFeature {
                 .filter(_ -> !pacing.confirms() && host.lacksCheck(pacing.restarts()));
     }
 
-    /// Why a job has not handled the keys that it has applied. The answer depends only on the present state of the
-    /// instances, so it also holds after a restart of the job or the daemon. Any thread can call this method.
+    /// Why a job has not handled the keys that it has applied. A down instance needs no stored state, so it also
+    /// counts after a restart of the job or the daemon. Any thread can call this method.
     public Optional<JobCodec.Answer> findOutage(Pacing pacing) {
-        List<RestartHost.Instance> found = host.instances(pacing.restarts()).orElse(List.of());
-        if (!found.isEmpty() && found.stream().allMatch(each -> each.problem().isEmpty())) {
-            return Optional.empty();
+        String quoted = MalformedException.quote(pacing.restarts());
+        if (recovering.contains(pacing.restarts())) {
+            return outage(State.RESTARTING, "waiting for " + quoted + " to start");
         }
-        String outage =
-                MalformedException.quote(pacing.restarts()) + (found.isEmpty() ? " is not registered" : " is down");
-        return Optional.of(
-                recovering.contains(pacing.restarts())
-                        ? new JobCodec.Answer(State.RESTARTING.label(), "restarted, but " + outage, Optional.empty())
-                        : new JobCodec.Answer(State.FAILING.label(), "failing: " + outage, Optional.empty()));
+        List<RestartHost.Instance> found = host.instances(pacing.restarts()).orElse(List.of());
+        if (found.isEmpty()) {
+            return outage(State.FAILING, "failing: " + quoted + " is not registered");
+        }
+        return outage(State.FAILING, "failing: " + quoted + " is down")
+                .filter(_ -> found.stream().anyMatch(each -> !each.problem().isEmpty()));
+    }
+
+    private static Optional<JobCodec.Answer> outage(State state, String description) {
+        return Optional.of(new JobCodec.Answer(state.label(), description, Optional.empty()));
     }
 
     /// See [TurnRule#restarting].

@@ -181,13 +181,18 @@ class RestartRequestsTest {
             job.succeed();
             await().until(() -> result(n1), "FAILING failing: 'shop' is down"::equals);
 
-            assertThat(send(n1, Step.WAIT)).isEqualTo(new Reply(true, false, ""));
-            assertThat(result(n1)).isEqualTo("RESTARTING restarted, but 'shop' is down");
-
             client.deregister("one");
-            await().until(() -> result(n1).endsWith("'shop' is not registered"));
+            await().until(() -> result(n1), "FAILING failing: 'shop' is not registered"::equals);
 
+            assertThat(send(n1, Step.WAIT).isReady()).isTrue();
             register(n1, SHOP);
+            client.restart(request(Step.VERIFY, Duration.ZERO));
+            send(n1, Step.DONE);
+            await("a result from before the restart does not count")
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> result(n1), "RESTARTING waiting for 'shop' to start"::equals);
+
+            client.updateCheck("service:one", CheckStatus.PASSING, "");
             await().until(() -> result(n1).startsWith("HANDLED"));
         }
     }

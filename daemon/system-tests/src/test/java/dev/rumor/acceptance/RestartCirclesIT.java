@@ -3,13 +3,16 @@ package dev.rumor.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,13 +35,12 @@ class RestartCirclesIT {
             drain = "1s"
             """;
 
-    /// The check passes as long as the daemon runs.
     private static final String RESTART = """
             echo "$(cat "$1/$1")" >>"$1.starts"
             rumor() { '%1$s' "$@" --node=%2$s; }
             rumor service remove "$1"
             sleep 2
-            rumor service add "$1" --port="$2" --check-tcp=%2$s --interval=1s
+            rumor service add "$1" --port="$2" %3$s --interval=1s
             """;
 
     @RegisterExtension
@@ -50,15 +52,28 @@ class RestartCirclesIT {
     @TempDir
     private Path root;
 
+    /// The option for a check that always passes.
+    private String check;
+
+    @BeforeEach
+    void startServer() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.start();
+        resources.add(() -> server.stop(0));
+        check = "--check-tcp=127.0.0.1:" + server.getAddress().getPort();
+    }
+
     private void addHost(String name, List<String> services) throws IOException {
         Path home = Files.createDirectory(root.resolve(name));
-        String[] seeds = daemons.stream().map(each -> "--seeds=" + each.address()).toArray(String[]::new);
-        DaemonProcess daemon = new DaemonProcess(home, name, DaemonProcess.freePorts(1).getFirst(), List.of(), seeds);
+        String[] seeds =
+                daemons.stream().map(each -> "--seeds=" + each.address()).toArray(String[]::new);
+        DaemonProcess daemon =
+                new DaemonProcess(home, name, DaemonProcess.freePorts(1).getFirst(), List.of(), seeds);
         daemons.add(resources.add(daemon.start()));
         daemon.awaitReady();
         JobHost host = resources.add(new JobHost(home, daemon));
         hosts.add(host);
-        host.install("restart", RESTART.formatted(Program.LAUNCHER, daemon.address()));
+        host.install("restart", RESTART.formatted(Program.LAUNCHER, daemon.address(), check));
         for (int k = 0; k < services.size(); k++) {
             String service = services.get(k);
             String next = services.get((k + 1) % services.size());
@@ -67,21 +82,26 @@ class RestartCirclesIT {
                     "jobs/" + service + ".peb",
                     "{{ key('v') }}{% for each in service('" + next + "') %} {{ each.member }}{% endfor %}");
             host.write(service + ".starts", "");
-            host.rumor("service", "add", service, "--port=" + (8000 + k), "--check-tcp=" + daemon.address(), "--interval=1s");
+            host.rumor("service", "add", service, "--port=" + (8000 + k), check, "--interval=1s");
         }
     }
 
     private List<List<String>> starts(List<String> services) {
         return hosts.stream()
-                .flatMap(host -> services.stream().map(each -> host.read(each + ".starts").lines().toList()))
+                .flatMap(host -> services.stream()
+                        .map(each -> host.read(each + ".starts").lines().toList()))
                 .toList();
     }
 
     private void awaitRest(List<String> services, String content) {
-        await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            assertThat(starts(services)).allSatisfy(each -> assertThat(each).endsWith(content));
-            assertThat(hosts.getFirst().rumor("consumers")).doesNotContain("turn", "draining", "starting", "applying", "failing");
-        });
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> {
+                    assertThat(starts(services))
+                            .allSatisfy(each -> assertThat(each).endsWith(content));
+                    assertThat(hosts.getFirst().rumor("consumers"))
+                            .doesNotContain("turn", "draining", "starting", "applying", "failing");
+                });
     }
 
     @ParameterizedTest
@@ -100,7 +120,9 @@ class RestartCirclesIT {
 
         awaitRest(services, "new " + members);
         assertThat(starts(services))
-                .allSatisfy(each -> assertThat(each).filteredOn(line -> line.startsWith("new")).hasSize(1));
+                .allSatisfy(each -> assertThat(each)
+                        .filteredOn(line -> line.startsWith("new"))
+                        .hasSize(1));
 
         first.rumor("service", "add", "shop", "--id=other", "--port=9000");
         awaitRest(List.of(services.getLast()), "new n1 " + members);
