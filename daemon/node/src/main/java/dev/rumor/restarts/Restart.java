@@ -371,7 +371,8 @@ final class Restart {
         Stream<Turn> wanted = Optional.ofNullable(wait).stream()
                 .map(each -> withClaim && each.isClaiming() ? each.wanted().with(Phase.RESTARTING) : each.wanted());
         boolean isBeforeReload = isFirstAttempt && permit != null && permit.nanos() - node.nanos() > NOTICE_NANOS;
-        Stream<Turn> held = Stream.ofNullable(turn).map(each -> isBeforeReload ? each.with(Phase.DRAINING) : each);
+        Stream<Turn> held =
+                Optional.ofNullable(turn).stream().map(each -> isBeforeReload ? each.with(Phase.DRAINING) : each);
         return Stream.of(held, Optional.ofNullable(recovery).stream(), wanted).flatMap(each -> each);
     }
 
