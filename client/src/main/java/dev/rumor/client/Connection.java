@@ -38,7 +38,9 @@ final class Connection implements AutoCloseable {
     static final byte[] PREFACE = "RUMC".getBytes(StandardCharsets.US_ASCII);
 
     /// An HTTP response starts with these four bytes, which the client reads as the length of a frame.
-    private static final int HTTP_LENGTH = 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P';
+    static final int HTTP_LENGTH = 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P';
+
+    static final String HTTP_ADVICE = "answered with HTTP: use the port of --listen, 7400 by default";
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -300,7 +302,7 @@ final class Connection implements AutoCloseable {
             socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
             int size = in.readInt();
             if (size == HTTP_LENGTH) {
-                throw RumorException.failed(address + " answered with HTTP: use the port of --listen, 7400 by default");
+                throw RumorException.failed(address + " " + HTTP_ADVICE);
             }
             if (size < 0 || size > MAX_FRAME_BYTES) {
                 throw protocolError("its frame has " + Integer.toUnsignedLong(size) + " bytes, and the limit is "

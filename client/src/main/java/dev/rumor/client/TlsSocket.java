@@ -50,7 +50,12 @@ final class TlsSocket {
         private static final long serialVersionUID = 1;
 
         NotEncryptedException(IOException cause) {
-            super("it does not use encryption, or has closed the connection during the TLS handshake", cause);
+            // The port for clients answers with TLS or not at all. Java reports other bytes only in this message.
+            super(
+                    String.valueOf(cause.getMessage()).contains("nrecognized SSL message")
+                            ? "it answered without TLS, like the HTTP port: use the port of --listen, 7400 by default"
+                            : "it does not use encryption, or has closed the connection during the TLS handshake",
+                    cause);
         }
     }
 
@@ -130,7 +135,9 @@ final class TlsSocket {
         socket.getOutputStream().write(frame);
         DataInputStream in = new DataInputStream(socket.getInputStream());
         int size = in.readUnsignedShort();
-        if (size > Handshake.MAX_MESSAGE_BYTES) {
+        if (size == Connection.HTTP_LENGTH >> Short.SIZE) {
+            throw new IOException("it " + Connection.HTTP_ADVICE);
+        } else if (size > Handshake.MAX_MESSAGE_BYTES) {
             throw Handshake.invalid();
         }
         byte[] message = new byte[size];

@@ -143,6 +143,20 @@ class GrantedTokensTest {
     }
 
     @Test
+    void aCommandWithATokenRecognisesTheHttpPort() throws IOException {
+        Map<String, String> settings = Map.of("listen", "127.0.0.1:0", "http", "127.0.0.1:0", "ephemeral", "true");
+        try (DaemonNode plain = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE)) {
+            for (DaemonNode each : List.of(node, plain)) {
+                run(
+                        3,
+                        "status --timeout 2m --token-file @ops --node "
+                                + each.httpAddress().orElseThrow());
+                assertThat(errors).contains("HTTP", "use the port of --listen");
+            }
+        }
+    }
+
+    @Test
     void aReturningNodeRefusesNoTokenForGoodAndDelaysOnlyGrantedWrites() throws Exception {
         save("ci", as("ops", 0, "access grant ci --allow set_a/_get_a/"));
         save("old", as("ops", 0, "access grant old --allow set_a/_get_a/"));
