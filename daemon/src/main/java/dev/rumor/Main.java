@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.client.cli.ClientProgram;
 import dev.rumor.commands.RumorCommand;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,6 +11,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        ClientProgram.prepareProcess(arguments);
         System.exit(RumorCommand.execute(arguments));
     }
 }

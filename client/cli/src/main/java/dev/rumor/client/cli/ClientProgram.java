@@ -1,12 +1,16 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HiddenArguments;
+import dev.rumor.client.cli.common.OrphanReaper;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.text.HostText;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -36,8 +40,20 @@ public final class ClientProgram {
         if (arguments[0].equals(WARM_UP)) {
             warmUp();
         } else {
-            System.exit(run(commands, HiddenArguments.reveal(arguments)));
+            String[] revealed = HiddenArguments.reveal(arguments);
+            prepareProcess(revealed);
+            System.exit(run(commands, revealed));
         }
+    }
+
+    /// The first step of each program. Ends the process if its input is damaged.
+    public static void prepareProcess(String[] arguments) {
+        Optional<String> damage = HostText.findDamage(arguments);
+        if (damage.isPresent()) {
+            Stdio.system().printError(damage.get());
+            System.exit(ExitCode.USAGE.number());
+        }
+        OrphanReaper.start();
     }
 
     /// Initialises the security providers and protobuf on a second core, while picocli reads the command line.

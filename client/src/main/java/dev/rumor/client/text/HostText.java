@@ -1,0 +1,111 @@
+package dev.rumor.client.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Finds text that is damaged on its way from or to the operating system.
+///
+/// Java converts arguments, variables and paths with the character set of the locale, and reports no failure. An
+/// invalid byte becomes U+FFFD, and a character that the set lacks becomes `?`.
+@NullMarked
+public final class HostText {
+
+    private static final Charset CHARSET = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+    private static final String REPLACEMENT = "\uFFFD";
+    private static final String ADVICE = "set LC_ALL to a UTF-8 locale that 'locale -a' lists";
+
+    /// With a damaged name of a parent, these commands would create another directory. The others report a missing
+    /// file.
+    private static final Set<String> CREATE_DIRECTORIES =
+            Set.of("apply", "cluster", "consul", "daemon", "data", "export", "init", "restore", "watch");
+
+    private static final Set<String> PARENTS = Set.of("HOME", "STATE_DIRECTORY", "XDG_STATE_HOME");
+
+    private HostText() {}
+
+    /// Returns a message if Java has damaged an argument of this process, or a variable or directory that it uses.
+    public static Optional<String> findDamage(String[] arguments) {
+        for (int k = 0; k < arguments.length; k++) {
+            if (isDamaged(arguments[k])) {
+                return invalid("argument " + (k + 1));
+            }
+        }
+        boolean createsDirectories = arguments.length > 0 && CREATE_DIRECTORIES.contains(arguments[0]);
+        for (Map.Entry<String, String> each : System.getenv().entrySet()) {
+            String name = each.getKey();
+            boolean isUsed = name.startsWith("RUMOR_") || createsDirectories && PARENTS.contains(name);
+            if (isUsed && isDamaged(each.getValue())) {
+                return invalid("the variable " + name);
+            }
+        }
+        return createsDirectories && isDamaged(System.getProperty("user.dir"))
+                ? invalid("the name of the working directory")
+                : Optional.empty();
+    }
+
+    private static Optional<String> invalid(String source) {
+        return Optional.of(source + " is not valid " + CHARSET + ", the character set of the locale; "
+                + (CHARSET.equals(UTF_8) ? "convert it, for example with iconv" : ADVICE));
+    }
+
+    /// A user can also pass U+FFFD itself, for example to delete a damaged key. Only Linux shows the original bytes.
+    private static boolean isDamaged(String text) {
+        if (!text.contains(REPLACEMENT)) {
+            return false;
+        }
+        try {
+            List<byte[]> originals = Stream.concat(
+                            entries("cmdline"), entries("environ").map(each -> each.substring(each.indexOf('=') + 1)))
+                    .map(each -> each.getBytes(ISO_8859_1))
+                    .filter(bytes -> new String(bytes, CHARSET).equals(text))
+                    .toList();
+            return originals.isEmpty()
+                    || !originals.stream().allMatch(bytes -> Arrays.equals(bytes, text.getBytes(CHARSET)));
+        } catch (IOException otherSystem) {
+            return true;
+        }
+    }
+
+    private static Stream<String> entries(String file) throws IOException {
+        return Stream.of(
+                Files.readString(Path.of("/proc/self", file), ISO_8859_1).split("\0"));
+    }
+
+    /// Call this before you start a process whose arguments or variables contain text of a user.
+    ///
+    /// @throws IOException if the process would receive other text
+    public static void checkEncodable(ProcessBuilder process) throws IOException {
+        checkEncodable(process, CHARSET);
+    }
+
+    static void checkEncodable(ProcessBuilder process, Charset charset) throws IOException {
+        for (String argument : process.command()) {
+            checkEncodable(argument, "the command", charset);
+        }
+        for (Map.Entry<String, String> each : process.environment().entrySet()) {
+            // An inherited variable keeps its bytes.
+            if (!each.getValue().equals(System.getenv(each.getKey()))) {
+                checkEncodable(each.getValue(), "the variable " + each.getKey(), charset);
+            }
+        }
+    }
+
+    private static void checkEncodable(String text, String target, Charset charset) throws IOException {
+        if (!charset.newEncoder().canEncode(text)) {
+            throw new IOException(
+                    target + " has a character outside " + charset + ", the character set of the locale; " + ADVICE);
+        }
+    }
+}
