@@ -8,6 +8,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -23,7 +24,11 @@ final class RunningCommand implements AutoCloseable {
     private final Thread thread;
 
     RunningCommand(Rumor node, byte[] input, String... arguments) {
-        Stdio stdio = Stdio.of(new ByteArrayInputStream(input), out, err);
+        this(node, new ByteArrayInputStream(input), arguments);
+    }
+
+    RunningCommand(Rumor node, InputStream input, String... arguments) {
+        Stdio stdio = Stdio.of(input, out, err);
         String[] all = Stream.concat(Stream.of(arguments), Stream.of("--timeout=2m", "--node=" + node.address()))
                 .toArray(String[]::new);
         thread = Thread.ofPlatform()

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.ReconnectingClient.RESTART_TIME;
+
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -38,7 +40,8 @@ public final class BroadcastCommand implements Callable<Integer> {
         "",
         "Prints the id of each record when the node has stored it. After a failure, standard error "
                 + "names the first line that was not confirmed. No line is stored after a refused one. The command "
-                + "never repeats a broadcast.",
+                + "never repeats a broadcast. If the node restarts while all lines are confirmed, the next line waits "
+                + "up to 2 minutes for it.",
         "",
         "With --wait, the command also waits until other members have stored each record. On timeout, it lists the "
                 + "members that lack records and exits with code 4. These members receive the records later.",
@@ -54,8 +57,6 @@ public final class BroadcastCommand implements Callable<Integer> {
                 + "lines are sent at once, and the time of each begins when the previous one has its result.",
         ""
     };
-
-    private static final char REPLACEMENT_CHARACTER = '\ufffd';
 
     private CommandSpec spec;
     private String topic;
@@ -121,8 +122,12 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
+    private ReconnectingClient connect() {
+        return new ReconnectingClient(node::connect, stdio::printError);
+    }
+
     private int connectAndBroadcast(InputStream input) throws InterruptedException {
-        try (RumorClient client = node.connect()) {
+        try (ReconnectingClient client = connect()) {
             return broadcastLines(client, input);
         } catch (RumorException e) {
             // No line was sent yet. `broadcastLines` reports the errors of sent lines.
@@ -150,12 +155,6 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
         wait = waitOptions.toWait(spec);
         missingReceipts = new MissingReceipts(wait);
-        // Java replaces bytes of an argument by this character if they are invalid in the locale.
-        if (text != null && text.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "TEXT has characters that are invalid in this locale: set LC_ALL=C.UTF-8, or use standard input");
-        }
     }
 
     private static InputStream open(File file) {
@@ -166,15 +165,15 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
-    private int broadcastText() {
-        try (RumorClient client = node.connect()) {
+    private int broadcastText() throws InterruptedException {
+        try (ReconnectingClient client = connect()) {
             return broadcastOne(client, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private int broadcastWhole(InputStream input) {
-        try (RumorClient client = node.connect()) {
-            int limit = (int) Math.min(client.status().limits().maxPayload(), RumorClient.MAX_PAYLOAD_BYTES);
+    private int broadcastWhole(InputStream input) throws InterruptedException {
+        try (ReconnectingClient client = connect()) {
+            int limit = (int) Math.min(client.current().status().limits().maxPayload(), RumorClient.MAX_PAYLOAD_BYTES);
             if (file == null && stdio.isInteractive()) {
                 stdio.writeError("Reading one record from standard input. Press Ctrl-D to finish.\n");
             }
@@ -189,43 +188,50 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
-    private int broadcastOne(RumorClient client, byte[] payload) {
+    private int broadcastOne(ReconnectingClient client, byte[] payload) throws InterruptedException {
         Optional<HandledBroadcaster> handled = handledBroadcaster(client);
         if (handled.isPresent()) {
             return handled.get().send(payload);
         }
-        printIds(client.broadcast(topic, payload, wait));
+        printIds(client.current().broadcast(topic, payload, wait));
         stdio.out().flush();
         return reportMissingReceipts();
     }
 
     /// Empty without `--wait handled`.
-    private Optional<HandledBroadcaster> handledBroadcaster(RumorClient client) {
+    private Optional<HandledBroadcaster> handledBroadcaster(ReconnectingClient client) {
         return waitOptions
                 .handledWithin()
                 .map(within -> new HandledBroadcaster(client, topic, within, json, quiet, stdio));
     }
 
-    private int broadcastLines(RumorClient client, InputStream input) throws InterruptedException {
+    private int broadcastLines(ReconnectingClient client, InputStream input) throws InterruptedException {
         if (file == null && stdio.isInteractive()) {
             stdio.writeError("Reading from standard input. Each line becomes one record. Press Ctrl-D to finish.\n");
         }
         LineReader bytes = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
-        LineReader lines = raw ? bytes : bytes.asText();
+        LineReader lines = raw ? bytes : bytes.asText(stdio::printError);
+        int code = broadcastLines(client, lines);
+        boolean waits = !wait.isLocal() || waitOptions.handledWithin().isPresent();
+        if (waits && lines.count() == 0 && code == ExitCode.DONE.number()) {
+            stdio.printError("the input is empty, so nothing was broadcast; for an empty record, pass '' as the text");
+        }
+        return code;
+    }
+
+    private int broadcastLines(ReconnectingClient client, LineReader lines) throws InterruptedException {
         Optional<HandledBroadcaster> handled = handledBroadcaster(client);
         if (handled.isEmpty()) {
             return broadcastInBatches(client, lines);
         }
-        try (RumorClient sender = node.connect()) {
-            var broadcaster = new LineBroadcaster(
-                    sender, topic, wait, lines, sender.status().limits());
+        try (ReconnectingClient sender = connect()) {
+            var broadcaster = new LineBroadcaster(sender, topic, wait, lines, RESTART_TIME);
             return handled.get().sendLines(lines, broadcaster, this::reportFailure);
         }
     }
 
-    private int broadcastInBatches(RumorClient client, LineReader lines) throws InterruptedException {
-        LineBroadcaster broadcaster =
-                new LineBroadcaster(client, topic, wait, lines, client.status().limits()).start();
+    private int broadcastInBatches(ReconnectingClient client, LineReader lines) throws InterruptedException {
+        LineBroadcaster broadcaster = new LineBroadcaster(client, topic, wait, lines, RESTART_TIME).start();
         long lastConfirmed = 0;
         try (Progress progress = new Progress(stdio, "stored", !quiet)) {
             for (LineBroadcaster.Batch batch = nextBatch(broadcaster); batch != null; batch = nextBatch(broadcaster)) {

@@ -3,7 +3,6 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.SentRecord;
 import dev.rumor.client.Versions;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Broadcasts records for `--wait handled`, and prints the result of each. An id is printed before its wait, so that
@@ -27,12 +25,20 @@ final class HandledBroadcaster {
     /// The number of stored lines that can wait for their turn.
     private static final int MAX_AHEAD = 65_536;
 
+    /// After a new connection, the members need this time to answer.
+    private static final long MIN_WAIT_MILLIS = 1000;
+
     /// Reports a batch that is not stored, and returns the exit code.
     interface FailureReport {
         int print(LineBroadcaster.Batch failed, RumorException reason, List<LineBroadcaster.Batch> sentAfter);
     }
 
-    private final RumorClient client;
+    /// Waits for the result of a line. Returns an exit code, or -1 at the end of the input.
+    private interface Turn {
+        int await() throws InterruptedException;
+    }
+
+    private final ReconnectingClient client;
     private final String topic;
     private final Duration within;
     private final boolean json;
@@ -42,34 +48,34 @@ final class HandledBroadcaster {
     /// A daemon of release 0.6 waits only for a record that the same request stores.
     private final boolean storesFirst;
 
-    /// The waits of the lines. Each returns an exit code, or -1 at the end.
-    private final BlockingQueue<IntSupplier> turns = new LinkedBlockingQueue<>(MAX_AHEAD);
+    private final BlockingQueue<Turn> turns = new LinkedBlockingQueue<>(MAX_AHEAD);
 
     private volatile long printedLines;
 
     /// Fails before anything is stored if the daemon cannot ask the members.
     ///
     /// @param client must have no other request during a wait
-    HandledBroadcaster(RumorClient client, String topic, Duration within, boolean json, boolean quiet, Stdio stdio) {
+    HandledBroadcaster(
+            ReconnectingClient client, String topic, Duration within, boolean json, boolean quiet, Stdio stdio) {
         this.client = client;
         this.topic = topic;
         this.within = within;
         this.json = json;
         this.quiet = quiet;
         this.stdio = stdio;
-        Versions versions = client.versions();
-        client.consumers(versions.cluster().matches("0\\.[0-5]") ? "*" : "");
+        Versions versions = client.current().versions();
+        client.current().consumers(versions.cluster().matches("0\\.[0-5]") ? "*" : "");
         this.storesFirst = !versions.daemon().startsWith("0.6.");
     }
 
     /// Returns the exit code.
-    int send(byte[] payload) {
+    int send(byte[] payload) throws InterruptedException {
         if (!storesFirst) {
-            Handling handling = client.broadcastHandled(topic, payload, within);
+            Handling handling = client.current().broadcastHandled(topic, payload, within);
             printId(handling.id());
             return print(handling);
         }
-        return await(stored(1, client.broadcast(topic, payload), payload));
+        return await(stored(1, client.current().broadcast(topic, payload), payload), Duration.ZERO);
     }
 
     /// Standard output has each id directly before its result, so the others go to standard error.
@@ -80,14 +86,39 @@ final class HandledBroadcaster {
         return SentRecord.of(id, topic, payload);
     }
 
-    private int await(SentRecord sent) {
+    /// @param restartTime how long the daemon may be away, even if the time of the wait is over
+    private int await(SentRecord sent, Duration restartTime) throws InterruptedException {
         printId(sent.id());
         try {
-            return print(client.awaitHandling(sent, within));
+            return print(awaitAcrossRestarts(sent, restartTime));
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
             throw e;
         }
+    }
+
+    /// The record itself can restart the daemon. A wait stores nothing, so it can be repeated.
+    private Handling awaitAcrossRestarts(SentRecord sent, Duration restartTime) throws InterruptedException {
+        long end = System.nanoTime() + within.toNanos();
+        Duration time = within;
+        while (true) {
+            try {
+                return client.current().awaitHandling(sent, time);
+            } catch (RumorException e) {
+                boolean isLost =
+                        e.kind() == RumorException.Kind.UNREACHABLE || e.code().isRetrySafe();
+                if (!isLost || millisUntil(end) <= 0) {
+                    throw e;
+                }
+                Thread.sleep(ReconnectingClient.PAUSE_MILLIS);
+                client.awaitDaemon(Duration.ofMillis(Math.max(millisUntil(end), restartTime.toMillis())));
+                time = Duration.ofMillis(Math.max(millisUntil(end), MIN_WAIT_MILLIS));
+            }
+        }
+    }
+
+    private static long millisUntil(long nanoTime) {
+        return Duration.ofNanos(nanoTime - System.nanoTime()).toMillis();
     }
 
     // --- lines
@@ -102,9 +133,7 @@ final class HandledBroadcaster {
         reader.start();
         int worst = ExitCode.DONE.number();
         try {
-            for (int code = turns.take().getAsInt();
-                    code >= 0;
-                    code = turns.take().getAsInt()) {
+            for (int code = turns.take().await(); code >= 0; code = turns.take().await()) {
                 if (code != ExitCode.DONE.number() && code != ExitCode.TIMED_OUT.number()) {
                     return code;
                 }
@@ -129,7 +158,7 @@ final class HandledBroadcaster {
 
     private void addTurns(LineReader lines, LineBroadcaster broadcaster, FailureReport report) {
         try {
-            IntSupplier last = () -> -1;
+            Turn last = () -> -1;
             try {
                 if (storesFirst) {
                     storeAll(broadcaster.start(), report);
@@ -157,7 +186,7 @@ final class HandledBroadcaster {
                 for (int k = 0; k < batch.lines(); k++) {
                     SentRecord sent = stored(
                             batch.first() + k, result.id(k), batch.payloads().get(k));
-                    turns.put(() -> await(sent));
+                    addTurn(() -> await(sent, ReconnectingClient.RESTART_TIME));
                 }
             } catch (RumorException e) {
                 List<LineBroadcaster.Batch> sentAfter = broadcaster.stop();
@@ -170,8 +199,16 @@ final class HandledBroadcaster {
     private void readAll(LineReader lines) throws IOException, InterruptedException {
         for (byte[] next = lines.next(); next != null; next = lines.next()) {
             byte[] line = next;
-            turns.put(() -> send(line));
+            addTurn(() -> send(line));
         }
+    }
+
+    /// The connection may have ended while the command waited for the line.
+    private void addTurn(Turn turn) throws InterruptedException {
+        turns.put(() -> {
+            client.awaitDaemon(ReconnectingClient.RESTART_TIME);
+            return turn.await();
+        });
     }
 
     private void printId(RecordId id) {

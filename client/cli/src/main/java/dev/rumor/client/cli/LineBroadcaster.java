@@ -6,6 +6,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -20,7 +21,7 @@ import java.util.concurrent.Semaphore;
 /// This class sends the lines in batches. It sends a batch when the batch is full or when no more input is
 /// available, so lines that are typed on a terminal are sent immediately. The daemon stores either all lines of
 /// a batch or none. Therefore a line above the daemon's limit has its own batch. No batch is stored after one that
-/// has failed.
+/// has failed. So a new connection replaces a lost one only while all sent lines are confirmed.
 final class LineBroadcaster {
 
     private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -53,10 +54,11 @@ final class LineBroadcaster {
 
     private static final Batch END = new Batch(0, List.of(), 0, null);
 
-    private final RumorClient client;
+    private final ReconnectingClient client;
     private final String topic;
     private final Wait wait;
     private final LineReader lines;
+    private final Duration restartTime;
     private final long maxPayload;
     private final long maxBatchBytes;
 
@@ -68,12 +70,16 @@ final class LineBroadcaster {
     private List<byte[]> collectedLines = new ArrayList<>();
     private long collectedBytes;
     private long firstLine = 1;
+    private CompletableFuture<?> lastResult = CompletableFuture.completedFuture(null);
 
-    LineBroadcaster(RumorClient client, String topic, Wait wait, LineReader lines, Status.Limits limits) {
+    /// @param restartTime how long a line waits for a daemon
+    LineBroadcaster(ReconnectingClient client, String topic, Wait wait, LineReader lines, Duration restartTime) {
+        Status.Limits limits = client.current().status().limits();
         this.client = client;
         this.topic = topic;
         this.wait = wait;
         this.lines = lines;
+        this.restartTime = restartTime;
         this.maxPayload = limits.maxPayload();
         this.maxBatchBytes = batchBytes(limits, MAX_BATCH_BYTES);
         thread.setDaemon(true);
@@ -162,7 +168,20 @@ final class LineBroadcaster {
     private void sendCollectedLines() throws InterruptedException {
         if (!collectedLines.isEmpty()) {
             permits.acquire();
+            if (lastResult.isDone() && !stopped) {
+                awaitDaemon();
+            }
             sendBatch();
+        }
+    }
+
+    private void awaitDaemon() throws InterruptedException {
+        try {
+            client.awaitDaemon(restartTime);
+        } catch (RumorException unreachable) {
+            collectedLines.clear();
+            addFailure(unreachable);
+            stopped = true;
         }
     }
 
@@ -173,6 +192,7 @@ final class LineBroadcaster {
         }
         long bytes = collectedLines.stream().mapToLong(line -> line.length).sum();
         Batch batch = new Batch(firstLine, collectedLines, bytes, broadcastCollectedLines());
+        lastResult = batch.result;
         batches.add(batch);
         firstLine += collectedLines.size();
         collectedLines = new ArrayList<>();
@@ -181,11 +201,13 @@ final class LineBroadcaster {
 
     /// After the first failure, no further batch is sent.
     private CompletableFuture<Acknowledgement> broadcastCollectedLines() {
-        return client.broadcastInSequence(topic, collectedLines, wait).whenComplete((acknowledgement, failure) -> {
-            if (failure != null) {
-                stopped = true;
-            }
-        });
+        return client.current()
+                .broadcastInSequence(topic, collectedLines, wait)
+                .whenComplete((acknowledgement, failure) -> {
+                    if (failure != null) {
+                        stopped = true;
+                    }
+                });
     }
 
     /// Reports a failure to the command as the result of a batch without lines.

@@ -6,6 +6,7 @@ import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// Splits input into lines. Lines are bytes, so the encoding does not matter. LF ends a line, and CR is part
@@ -26,6 +27,10 @@ final class LineReader {
     private boolean atEndOfInput;
     private boolean isText;
     private boolean mayHaveMark;
+    private long count;
+
+    /// Null for raw lines, and after the first warning.
+    private Consumer<String> warnings;
 
     /// @param maxBytes the maximum length of a line; it also limits the size of the buffer
     LineReader(InputStream in, int maxBytes) {
@@ -34,7 +39,10 @@ final class LineReader {
     }
 
     /// Makes the reader remove the CR of each CRLF, and a byte order mark at the start of the input.
-    LineReader asText() {
+    ///
+    /// @param warnings receives one message about the first other CR
+    LineReader asText(Consumer<String> warnings) {
+        this.warnings = warnings;
         isText = true;
         mayHaveMark = true;
         return this;
@@ -49,6 +57,7 @@ final class LineReader {
             fill();
             lineFeed = findLineFeed();
         }
+        warnAboutCr(lineFeed == NOT_FOUND ? end : lineFeed);
         if (exceedsLimit() && (lineFeed == NOT_FOUND || lineFeed - start > maxBytes)) {
             throw RumorException.failed("the line has more than " + maxBytes + " bytes, the limit of a record");
         }
@@ -56,7 +65,25 @@ final class LineReader {
             mayHaveMark = false;
             skipMark(Arrays.copyOfRange(buffer, start, lineFeed == NOT_FOUND ? end : lineFeed));
         }
-        return lineFeed == NOT_FOUND ? removeLastLine() : removeLine(lineFeed);
+        byte[] line = lineFeed == NOT_FOUND ? removeLastLine() : removeLine(lineFeed);
+        count += line == null ? 0 : 1;
+        return line;
+    }
+
+    /// The number of lines that [#next] has returned.
+    long count() {
+        return count;
+    }
+
+    /// A CR as the last byte of a line separates nothing. In UTF-16, a zero byte follows each CR.
+    private void warnAboutCr(int lineEnd) {
+        for (int k = start; warnings != null && k < lineEnd - 1; k++) {
+            if (buffer[k] == '\r' && buffer[k + 1] != 0) {
+                warnings.accept("line " + (count + 1) + " contains a CR, but only LF and CRLF end a line; "
+                        + "convert the input with tr '\\r' '\\n', or use --raw to hide this message");
+                warnings = null;
+            }
+        }
     }
 
     private void skipMark(byte[] line) {
@@ -112,11 +139,11 @@ final class LineReader {
         if (end == buffer.length) {
             moveOrGrowBuffer();
         }
-        int count = in.read(buffer, end, buffer.length - end);
-        if (count < 0) {
+        int bytes = in.read(buffer, end, buffer.length - end);
+        if (bytes < 0) {
             atEndOfInput = true;
         } else {
-            end += count;
+            end += bytes;
         }
     }
 

@@ -5,8 +5,11 @@ import static dev.rumor.client.FakeDaemon.receipts;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.BROADCAST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -22,10 +25,12 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -343,11 +348,27 @@ class BroadcastCommandTest {
     }
 
     @Test
-    void aTextDamagedByTheLocaleIsRefused() {
-        Result result = Cli.run(daemon, "", "broadcast", "gr\ufffd\ufffde");
-        assertThat(result.code()).isEqualTo(2);
-        assertThat(result.err()).contains("TEXT has characters that are invalid in this locale");
-        assertThat(stored()).isEmpty();
+    void theFirstLoneCrGetsAMessageUnlessTheLinesAreRaw() {
+        Result result = Cli.run(daemon, "a\r\nb\rc\r\nd\re\r", "broadcast");
+        assertThat(result.code()).isZero();
+        assertThat(result.err()).startsWith("rumor: line 2 contains a CR, but").hasLineCount(1);
+        assertThat(stored()).containsExactly("a", "b\rc", "d\re\r");
+        assertThat(Cli.run(daemon, "a\r\nb\r\n", "broadcast").err()).isEmpty();
+        assertThat(Cli.run(daemon, "a\rb\r", "broadcast", "--raw").err()).isEmpty();
+    }
+
+    @Test
+    void aLineIsNotSentIfTheDaemonDoesNotReturn() throws InterruptedException {
+        Supplier<RumorClient> connect = () -> RumorClient.connect(daemon.address(), Duration.ofMinutes(5));
+        try (var client = new ReconnectingClient(connect, message -> {})) {
+            var lines = new LineReader(new ByteArrayInputStream(new byte[] {'a'}), 10);
+            var broadcaster = new LineBroadcaster(client, "", dev.rumor.client.Wait.local(), lines, Duration.ZERO);
+            daemon.close();
+            LineBroadcaster.Batch failed = broadcaster.start().next(() -> {});
+            assertThat(failed.first()).isEqualTo(1);
+            assertThat(failed.lines()).as("lines with an unknown result").isZero();
+            assertThatThrownBy(failed::await).isInstanceOf(RumorException.class);
+        }
     }
 
     private List<String> stored() {
