@@ -52,17 +52,25 @@ class LauncherBuildIT {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
+    /// Where the launcher finds `sh` and its tools.
+    String path() {
+        return System.getenv("PATH");
+    }
+
     private Program rumor(String options, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 "JAVA_HOME=" + directory.resolve("jdk"),
-                "PATH=" + directory.resolve("maven") + ":" + System.getenv("PATH"),
-                "RUMOR_JAVA_OPTS=" + options,
+                "PATH=" + directory.resolve("maven") + ":" + path(),
+                options.matches("\\w+=.*") ? options : "RUMOR_JAVA_OPTS=" + options,
+                "sh",
                 checkout.resolve("rumor").toString()));
         command.addAll(List.of(arguments));
         return Program.start(checkout, "env", command.toArray(String[]::new));
     }
 
     /// The arguments of Java.
+    ///
+    /// @param options the value of `RUMOR_JAVA_OPTS`, or another variable with its name
     private String javaArguments(String options, String... arguments) {
         try (Program program = rumor(options, arguments)) {
             assertThat(program.exitCode()).as(program.errorLines().toString()).isZero();
@@ -145,6 +153,21 @@ class LauncherBuildIT {
         assertThat(javaArguments("-Xlog:gc -XX:+UseZGC", "read"))
                 .contains("-Xlog:gc -XX:+UseZGC")
                 .doesNotContain("Serial");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC",
+                "JDK_JAVA_OPTIONS=-XX:+UseG1GC",
+                "_JAVA_OPTIONS=-XX:+UseG1GC",
+                "JDK_JAVA_OPTIONS=@options",
+                "JAVA_TOOL_OPTIONS=-XX:VMOptionsFile=options",
+                "-XX:Flags=options"
+            })
+    void noCommandGetsASecondCollector(String options) {
+        assertThat(javaArguments(options, "read") + javaArguments(options, "daemon"))
+                .doesNotContainPattern("\\+Use\\w+GC");
     }
 
     @ParameterizedTest

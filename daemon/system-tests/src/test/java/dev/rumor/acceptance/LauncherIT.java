@@ -18,21 +18,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests `./rumor` from another directory and through a symbolic link.
+/// Tests `./rumor` from another directory and through a symbolic link, with each shell.
 @Tag("packages")
+@ParameterizedClass
+@EnumSource(LauncherShell.class)
 class LauncherIT {
+
+    @Parameter
+    private LauncherShell shell;
 
     @TempDir
     Path directory;
 
     private Path link;
+    private String path;
 
     @BeforeEach
     void linkToTheLauncher() throws IOException {
         link = Files.createSymbolicLink(directory.resolve("rumor"), Program.LAUNCHER);
+        path = shell.install(directory);
     }
 
     /// JUnit logs a warning about links that point outside a temporary directory.
@@ -60,7 +71,7 @@ class LauncherIT {
                 Files.copy(each, copy.resolve("lib").resolve(each.getFileName()));
             }
         }
-        try (Program version = Program.start(directory, copy.resolve("rumor").toString(), "version")) {
+        try (Program version = start("", copy.resolve("rumor"), "version")) {
             assertThat(version.exitCode()).as(version.errorLines().toString()).isZero();
             assertThat(version.outputLines()).singleElement().asString().startsWith("rumor ");
         }
@@ -70,21 +81,29 @@ class LauncherIT {
     @ValueSource(strings = {"daemon --help", "maelstrom"})
     void nodesStartFromTheCacheThatTheBuildCreated(String command) throws IOException {
         Path classes = directory.resolve("classes");
-        String options = "RUMOR_JAVA_OPTS=-Xlog:class+load:file=" + classes;
-        try (Program node = Program.start(directory, "env", (options + " " + link + " " + command).split(" "))) {
+        String options = "-Xlog:class+load:file=" + classes;
+        try (Program node = start(options, link, command.split(" "))) {
             node.input().close();
             assertThat(node.exitCode()).isZero();
         }
         assertThat(classes).content().contains("dev.rumor.Main source: shared objects file");
     }
 
+    @ParameterizedTest
+    @CsvSource({"-XX:ActiveProcessorCount=1, G1", "-XX:+UseSerialGC, Serial", "-XX:+UseParallelGC, Parallel"})
+    void aDaemonUsesG1OnASmallHostUnlessTheUserChooses(String option, String collector) {
+        try (Program daemon = start(option + " -Xlog:gc:file=gc", link, "daemon", "--help")) {
+            assertThat(daemon.exitCode()).isZero();
+        }
+        assertThat(directory.resolve("gc")).content().contains("Using " + collector);
+    }
+
     /// The driver would start `uname` with its class `ProcessRunner`.
     @Test
     void theStoreUsesTheUnpackedLibraryAndTheCache() throws IOException {
         Path log = directory.resolve("classes");
-        String options = "RUMOR_JAVA_OPTS=-Xlog:class+load,library:file=" + log;
-        try (Program daemon = Program.start(
-                directory, "env", options, link.toString(), "daemon", "--listen=127.0.0.1:0", "--data-dir=data")) {
+        String options = "-Xlog:class+load,library:file=" + log;
+        try (Program daemon = start(options, link, "daemon", "--listen=127.0.0.1:0", "--data-dir=data")) {
             await("the ready line").until(() -> !daemon.outputLines().isEmpty() || !daemon.isAlive());
             daemon.stop();
             assertThat(daemon.exitCode()).isZero();
@@ -206,6 +225,12 @@ class LauncherIT {
     }
 
     private Program rumor(String... arguments) {
-        return Program.start(directory, link.toString(), arguments);
+        return start("", link, arguments);
+    }
+
+    private Program start(String javaOptions, Path launcher, String... arguments) {
+        Stream<String> command = Stream.of("PATH=" + path, "RUMOR_JAVA_OPTS=" + javaOptions, "sh", launcher.toString());
+        return Program.start(
+                directory, "env", Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
     }
 }

@@ -80,6 +80,14 @@ class RumorImageIT {
     }
 
     @Test
+    void aSmallContainerUsesG1UnlessTheUserChooses(RumorImage image) {
+        String print = "JAVA_TOOL_OPTIONS=-Xlog:gc ";
+        assertThat(run("--memory=1g", "--env", print, image.name(), "version")).contains("Using G1");
+        assertThat(run("--env", print + "-XX:+UseParallelGC", image.name(), "version"))
+                .contains("Using Parallel");
+    }
+
+    @Test
     void refusesToListenOnAllAddressesWithoutASecret(RumorImage image) {
         assertThatThrownBy(() -> run(image.name(), "daemon"))
                 .isInstanceOf(Docker.CommandFailedException.class)
