@@ -1,5 +1,6 @@
 package dev.rumor.client.shared;
 
+import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.TerminalText;
 import java.io.File;
 import java.io.IOException;
@@ -128,6 +129,7 @@ public final class GuardedProcess implements AutoCloseable {
             String text = args.stream().map(TerminalText::shellWord).collect(Collectors.joining(" ", "exec ", ""));
             return start(shell.get(), builder, text, new byte[0], true, ProcessBuilder::start);
         }
+        HostText.checkEncodable(builder);
         Process process = builder.start();
         process.getOutputStream().close();
         return new GuardedProcess(process, null, true);
@@ -146,6 +148,7 @@ public final class GuardedProcess implements AutoCloseable {
     private static GuardedProcess start(
             String shell, ProcessBuilder builder, String text, byte[] input, boolean isCheck, Launcher launcher)
             throws IOException, InterruptedException {
+        HostText.checkEncodable(builder.command(text));
         builder.command(shell, "-c", START, shell, EVALUATE, input.length == 0 ? "" : "input", isCheck ? "" : "tty");
         builder.environment().put("RUMOR_SCRIPT", text);
         Process process = launcher.start(builder);

@@ -83,6 +83,10 @@ public final class HostText {
                 Files.readString(Path.of("/proc/self", file), ISO_8859_1).split("\0"));
     }
 
+    public static boolean isEncodable(String text) {
+        return CHARSET.newEncoder().canEncode(text);
+    }
+
     /// Call this before you start a process whose arguments or variables contain text of a user.
     ///
     /// @throws IOException if the process would receive other text

@@ -102,6 +102,20 @@ class LauncherLocaleIT {
     }
 
     @Test
+    void aCommandGetsNoQuestionMarksForCharactersThatItsLocaleLacks() {
+        ExternalTool.required("localedef").run("", "-i", "de_DE", "-f", "ISO-8859-1", directory + "/de_DE");
+        node.broadcast("東京", "x".getBytes(UTF_8)).join();
+
+        assertThat(output("""
+            rumor set a/東京 1 >/dev/null
+            export LOCPATH=$PWD LANG=de_DE
+            rumor watch a/ --once --exec 'echo "[$RUMOR_CHANGED]"'
+            rumor tail --from start --limit 1 --attempts 1 --exec 'echo "$RUMOR_TOPIC"' 2>log || true
+            grep -o -m 1 'RUMOR_TOPIC has a character outside ISO-8859-1' log
+            """)).containsExactly("[]", "RUMOR_TOPIC has a character outside ISO-8859-1");
+    }
+
+    @Test
     void invalidBytesAreRefused() {
         assertThat(refusal("rumor set k $latin")).startsWith("rumor: argument 3 is not valid UTF-8");
         assertThat(refusal("rumor tail --exec $latin")).startsWith("rumor: argument 3 is not valid UTF-8");

@@ -3,6 +3,7 @@ package dev.rumor.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Address;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,6 +116,28 @@ class RunningCommandsIT {
         }
         awaitHandled(id);
         assertThat(host.read("handled")).isEqualTo("(a)(a)");
+    }
+
+    /// The job applies the empty state of the new daemon, which must not count as the change.
+    @Test
+    void aWaitForJobsDoesNotContinueAtADaemonWithOtherData(@TempDir Path other) throws IOException {
+        beginCommands();
+        try (Program set = daemon.startCommand(
+                        "set", "app/rate", "2", "--wait=handled", "--within=" + TestTimeout.OPTION);
+                DaemonProcess empty = new DaemonProcess(
+                        other, "n1", Address.parse(daemon.address()).port(), List.of())) {
+            await().until(() -> !set.outputLines().isEmpty());
+            set.signal("STOP");
+            daemon.kill();
+            host.write("go", "");
+            empty.start().awaitReady();
+            set.signal("CONT");
+            await().untilAsserted(() ->
+                    assertThat(set.errorLines()).anyMatch(line -> line.contains("not back with its data")));
+            empty.kill();
+            daemon.start().awaitReady();
+            assertThat(set.exitCode()).as("%s", set.errorLines()).isZero();
+        }
     }
 
     @ParameterizedTest

@@ -87,6 +87,16 @@ class RumorImageIT {
                 .contains("Using Parallel");
     }
 
+    /// The container has no daemon, so the refusal precedes the first connection.
+    @Test
+    void refusesCommandsBeforeItCreatesAConsumer(RumorImage image) {
+        for (String words : List.of("tail --consumer purge --exec true", "watch app/ --exec true")) {
+            assertThatThrownBy(() -> run((image.name() + " " + words).split(" ")))
+                    .isInstanceOf(Docker.CommandFailedException.class)
+                    .hasMessageContainingAll("there is no shell", "your own image");
+        }
+    }
+
     @Test
     void refusesToListenOnAllAddressesWithoutASecret(RumorImage image) {
         assertThatThrownBy(() -> run(image.name(), "daemon"))

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.ReconnectingClient.RESTART_TIME;
+import static dev.rumor.client.cli.common.ReconnectingClient.RESTART_TIME;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
@@ -12,6 +12,7 @@ import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Progress;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.json.JsonFormat;
@@ -165,13 +166,13 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
-    private int broadcastText() throws InterruptedException {
+    private int broadcastText() {
         try (ReconnectingClient client = connect()) {
             return broadcastOne(client, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private int broadcastWhole(InputStream input) throws InterruptedException {
+    private int broadcastWhole(InputStream input) {
         try (ReconnectingClient client = connect()) {
             int limit = (int) Math.min(client.current().status().limits().maxPayload(), RumorClient.MAX_PAYLOAD_BYTES);
             if (file == null && stdio.isInteractive()) {
@@ -188,7 +189,7 @@ public final class BroadcastCommand implements Callable<Integer> {
         }
     }
 
-    private int broadcastOne(ReconnectingClient client, byte[] payload) throws InterruptedException {
+    private int broadcastOne(ReconnectingClient client, byte[] payload) {
         Optional<HandledBroadcaster> handled = handledBroadcaster(client);
         if (handled.isPresent()) {
             return handled.get().send(payload);

@@ -14,6 +14,7 @@ import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
@@ -91,9 +92,13 @@ public final class DeleteCommand implements Callable<Integer> {
         require(prefix == null || !prefix.isEmpty(), "--prefix must not be empty");
         require(prefix != null || !dryRun, "--dry-run needs --prefix");
         Wait wait = waitOptions.toWait(spec);
-        try (RumorClient client = node.connect()) {
-            return prefix == null ? deleteKey(client, wait) : deletePrefix(client, wait);
+        try (ReconnectingClient daemon = handled().connect(node)) {
+            return prefix == null ? deleteKey(daemon, wait) : deletePrefix(daemon, wait);
         }
+    }
+
+    private HandledKeys handled() {
+        return new HandledKeys(waitOptions, json, stdio);
     }
 
     private void require(boolean condition, String problem) {
@@ -102,17 +107,19 @@ public final class DeleteCommand implements Callable<Integer> {
         }
     }
 
-    private int deleteKey(RumorClient client, Wait wait) {
+    private int deleteKey(ReconnectingClient daemon, Wait wait) {
+        RumorClient client = daemon.current();
         KeyChange change =
                 expected == null ? KeyChange.delete(key) : KeyChange.delete(key).ifMatch(expected);
         boolean exists = client.get(key).isPresent();
         int code = report(client.write(List.of(change), message.text(), wait), wait);
         UnsignedWrites.warn(client, exists ? List.of(change) : List.of(), stdio);
-        code = Math.max(code, new HandledKeys(waitOptions, json, stdio).await(client, List.of(key)));
+        code = Math.max(code, handled().await(daemon, List.of(key)));
         return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
     }
 
-    private int deletePrefix(RumorClient client, Wait wait) {
+    private int deletePrefix(ReconnectingClient daemon, Wait wait) {
+        RumorClient client = daemon.current();
         List<InputKey> keys = new ArrayList<>();
         KeyDiff diff = new KeyDiff(stdio.out(), json, hide.values());
         client.forEachStableKey(prefix, stable -> {
@@ -141,8 +148,7 @@ public final class DeleteCommand implements Callable<Integer> {
         stdio.printError("deleted " + InputKey.count(keys.size()));
         return Math.max(
                 report(last, wait),
-                new HandledKeys(waitOptions, json, stdio)
-                        .await(client, keys.stream().map(InputKey::key).toList()));
+                handled().await(daemon, keys.stream().map(InputKey::key).toList()));
     }
 
     private int report(Acknowledgement result, Wait wait) {

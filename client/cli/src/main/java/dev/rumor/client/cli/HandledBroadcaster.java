@@ -9,6 +9,7 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,9 +25,6 @@ final class HandledBroadcaster {
 
     /// The number of stored lines that can wait for their turn.
     private static final int MAX_AHEAD = 65_536;
-
-    /// After a new connection, the members need this time to answer.
-    private static final long MIN_WAIT_MILLIS = 1000;
 
     /// Reports a batch that is not stored, and returns the exit code.
     interface FailureReport {
@@ -69,7 +67,7 @@ final class HandledBroadcaster {
     }
 
     /// Returns the exit code.
-    int send(byte[] payload) throws InterruptedException {
+    int send(byte[] payload) {
         if (!storesFirst) {
             Handling handling = client.current().broadcastHandled(topic, payload, within);
             printId(handling.id());
@@ -87,38 +85,14 @@ final class HandledBroadcaster {
     }
 
     /// @param restartTime how long the daemon may be away, even if the time of the wait is over
-    private int await(SentRecord sent, Duration restartTime) throws InterruptedException {
+    private int await(SentRecord sent, Duration restartTime) {
         printId(sent.id());
         try {
-            return print(awaitAcrossRestarts(sent, restartTime));
+            return print(client.await(within, restartTime, (each, time) -> each.awaitHandling(sent, time)));
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
             throw e;
         }
-    }
-
-    /// The record itself can restart the daemon. A wait stores nothing, so it can be repeated.
-    private Handling awaitAcrossRestarts(SentRecord sent, Duration restartTime) throws InterruptedException {
-        long end = System.nanoTime() + within.toNanos();
-        Duration time = within;
-        while (true) {
-            try {
-                return client.current().awaitHandling(sent, time);
-            } catch (RumorException e) {
-                boolean isLost =
-                        e.kind() == RumorException.Kind.UNREACHABLE || e.code().isRetrySafe();
-                if (!isLost || millisUntil(end) <= 0) {
-                    throw e;
-                }
-                Thread.sleep(ReconnectingClient.PAUSE_MILLIS);
-                client.awaitDaemon(Duration.ofMillis(Math.max(millisUntil(end), restartTime.toMillis())));
-                time = Duration.ofMillis(Math.max(millisUntil(end), MIN_WAIT_MILLIS));
-            }
-        }
-    }
-
-    private static long millisUntil(long nanoTime) {
-        return Duration.ofNanos(nanoTime - System.nanoTime()).toMillis();
     }
 
     // --- lines

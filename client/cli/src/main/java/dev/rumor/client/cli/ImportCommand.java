@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.ImportSource;
@@ -84,7 +85,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private int importAll(Optional<InputSigner> signer, List<InputKey> read) {
-        try (RumorClient client = node.connect()) {
+        HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
+        try (ReconnectingClient daemon = handled.connect(node)) {
+            RumorClient client = daemon.current();
             Status status = client.status();
             InputSigner.Options options = new InputSigner.Options(prune, dryRun, false);
             List<InputKey> input =
@@ -123,7 +126,7 @@ public final class ImportCommand implements Callable<Integer> {
             List<String> keys = Stream.concat(own.stream(), plan.changes().stream())
                     .map(InputKey::key)
                     .toList();
-            return dryRun ? ExitCode.DONE.number() : new HandledKeys(waitOptions, json, stdio).await(client, keys);
+            return dryRun ? ExitCode.DONE.number() : handled.await(daemon, keys);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

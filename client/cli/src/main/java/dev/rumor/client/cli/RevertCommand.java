@@ -20,6 +20,7 @@ import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
@@ -107,7 +108,9 @@ final class RevertCommand implements Callable<Integer> {
     public Integer call() {
         Revert revert = parse();
         Wait wait = waitOptions.toWait(command.spec());
-        try (RumorClient client = node.connect()) {
+        HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
+        try (ReconnectingClient daemon = handled.connect(node)) {
+            RumorClient client = daemon.current();
             RevertReport planned = plan(client, revert);
             if (planned == null) {
                 String subject = revert.isPrefix() ? "a key with the prefix '" : "the key '";
@@ -140,20 +143,19 @@ final class RevertCommand implements Callable<Integer> {
             }
             UnsignedWrites.warnOfKeys(
                     client, plan.steps().stream().map(RevertPlan.Step::key).toList(), stdio);
-            return Math.max(code, awaitJobs(client, revert, plan));
+            return Math.max(code, awaitJobs(handled, daemon, revert, plan));
         }
     }
 
     /// A plan names only its first keys, and none if a repeated command has nothing left to revert.
-    private int awaitJobs(RumorClient client, Revert revert, RevertPlan plan) {
-        HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
+    private static int awaitJobs(HandledKeys handled, ReconnectingClient daemon, Revert revert, RevertPlan plan) {
         if (plan.changes() > 0 && plan.changes() == plan.steps().size()) {
             return handled.await(
-                    client, plan.steps().stream().map(RevertPlan.Step::key).toList());
+                    daemon, plan.steps().stream().map(RevertPlan.Step::key).toList());
         }
         return revert.isPrefix()
-                ? handled.awaitPrefix(client, revert.key())
-                : handled.await(client, List.of(revert.key()));
+                ? handled.awaitPrefix(daemon, revert.key())
+                : handled.await(daemon, List.of(revert.key()));
     }
 
     private void warn(RumorClient client, RevertPlan plan, RevertReport.Skipped skipped) {

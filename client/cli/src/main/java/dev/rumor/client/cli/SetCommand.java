@@ -10,6 +10,7 @@ import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
@@ -121,7 +122,9 @@ public final class SetCommand implements Callable<Integer> {
         Wait wait = waitOptions.toWait(spec);
         List<KeyChange> single = batch == null ? List.of(change()) : List.of();
         List<InputKey> lines = batch == null ? List.of() : KeyLines.readAll(batch);
-        try (RumorClient client = node.connect()) {
+        HandledKeys handled = new HandledKeys(waitOptions, json, stdio);
+        try (ReconnectingClient daemon = handled.connect(node)) {
+            RumorClient client = daemon.current();
             Acknowledgement result = batch == null
                     ? client.write(single, message.text(), wait)
                     : InputKey.write(client::write, lines, message.text(), wait);
@@ -132,8 +135,7 @@ public final class SetCommand implements Callable<Integer> {
                     : lines.stream().map(InputKey::change).toList();
             UnsignedWrites.warn(client, changes, stdio);
             return wait.isLocal()
-                    ? new HandledKeys(waitOptions, json, stdio)
-                            .await(client, changes.stream().map(KeyChange::key).toList())
+                    ? handled.await(daemon, changes.stream().map(KeyChange::key).toList())
                     : MissingReceipts.report(result, wait, stdio);
         }
     }

@@ -13,6 +13,7 @@ import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.cli.common.WaitOptions;
@@ -94,10 +95,12 @@ public final class StatusCommand implements Callable<Integer> {
         if (within.isPresent() && record == null) {
             throw new ParameterException(spec.commandLine(), "--wait needs the ID of a record");
         }
-        try (RumorClient client = node.connect()) {
+        try (var daemon = new ReconnectingClient(node::connect, stdio::printError)) {
+            RumorClient client = daemon.current();
             if (within.isPresent()) {
-                return HandlingPrinter.report(client.awaitHandling(record, within.get()), json, stdio)
-                        .number();
+                Handling handling =
+                        daemon.await(within.get(), Duration.ZERO, (each, time) -> each.awaitHandling(record, time));
+                return HandlingPrinter.report(handling, json, stdio).number();
             } else if (record != null) {
                 printRecord(client);
             } else {

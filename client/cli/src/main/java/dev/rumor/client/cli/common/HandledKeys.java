@@ -11,25 +11,53 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// Waits for the jobs after a change of keys, if the options ask for it, and prints their results. Each method returns
+/// Waits for the jobs after a change of keys, if the options ask for it, and prints their results. Each wait returns
 /// the exit code.
 @NullMarked
 public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
     private static final int MAX_UNCHANGED_ROUNDS = 10;
 
-    public int await(RumorClient client, Collection<String> keys) {
-        return await(within -> client.awaitJobs(keys, within));
+    /// Connects for a change and its wait. The wait can continue only at the same daemon with the same data, because
+    /// the jobs would have handled the older keys of any other.
+    public ReconnectingClient connect(NodeOptions node) {
+        AtomicReference<String> first = new AtomicReference<>();
+        Supplier<RumorClient> sameDaemon = () -> {
+            RumorClient client = node.connect();
+            try {
+                String origin = client.status().origin();
+                if (!first.compareAndSet(null, origin) && (origin.isEmpty() || !origin.equals(first.get()))) {
+                    throw RumorException.failed("the daemon that has stored the change is not back with its data");
+                }
+                return client;
+            } catch (RumorException e) {
+                client.close();
+                throw e;
+            }
+        };
+        return new ReconnectingClient(
+                options.handledWithin().isPresent() ? sameDaemon : node::connect, stdio::printError);
     }
 
-    public int awaitPrefix(RumorClient client, String prefix) {
-        return await(within -> client.awaitJobsOfPrefix(prefix, within));
+    public int await(ReconnectingClient daemon, Collection<String> keys) {
+        return await(daemon, (client, within) -> client.awaitJobs(keys, within));
     }
 
+    public int awaitPrefix(ReconnectingClient daemon, String prefix) {
+        return await(daemon, (client, within) -> client.awaitJobsOfPrefix(prefix, within));
+    }
+
+    private int await(ReconnectingClient daemon, BiFunction<RumorClient, Duration, List<ConsumerResult>> request) {
+        return await(within -> daemon.await(within, Duration.ZERO, request));
+    }
+
+    /// @param request gets the time limit
     public int await(Function<Duration, List<ConsumerResult>> request) {
         Optional<Duration> within = options.handledWithin();
         if (within.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.PatternOption;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
@@ -125,11 +126,14 @@ public final class DeployCommand extends RolloutCommand {
 
     /// The unchanged keys count too, so that a repeated command cannot succeed while a job lacks them.
     private List<ConsumerResult> results(DeployResult deployed, Duration within) {
-        try (RumorClient client = node.connect()) {
-            // This can be another node than the one that has reported the end.
-            deployed.rollout().ifPresent(report -> client.awaitRolloutDetails(report.id(), details -> {}));
-            Stream<String> changed = deployed.changes().stream().map(KeyChange::key);
-            return client.awaitJobs(Stream.concat(inputKeys.stream(), changed).toList(), within);
+        Stream<String> changed = deployed.changes().stream().map(KeyChange::key);
+        List<String> keys = Stream.concat(inputKeys.stream(), changed).toList();
+        try (ReconnectingClient daemon = connectForWait()) {
+            return daemon.await(within, Duration.ZERO, (client, time) -> {
+                // This can be another node than the one that has reported the end.
+                deployed.rollout().ifPresent(report -> client.awaitRolloutDetails(report.id(), details -> {}));
+                return client.awaitJobs(keys, time);
+            });
         }
     }
 

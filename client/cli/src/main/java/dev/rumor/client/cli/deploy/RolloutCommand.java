@@ -11,6 +11,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandledKeys;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import java.io.IOException;
@@ -69,6 +70,11 @@ public abstract class RolloutCommand implements Callable<Integer> {
         waitOptions.checkHandled(spec);
         run();
         return exitCode;
+    }
+
+    /// See [HandledKeys#connect].
+    ReconnectingClient connectForWait() {
+        return new HandledKeys(waitOptions, json, stdio).connect(node);
     }
 
     /// Waits for the jobs if the options ask for it.

@@ -9,12 +9,14 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.MessageOption;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -61,13 +63,14 @@ final class RolloutControlCommand extends RolloutCommand {
 
     @Override
     void run() {
-        try (RumorClient client = node.connect()) {
+        try (ReconnectingClient daemon = connectForWait()) {
+            RumorClient client = daemon.current();
             switch (action) {
                 case ABORT -> print(client, client.abortRollout(id));
                 case RESUME -> resume(client);
                 case PROMOTE -> print(client, client.promoteRollout(id));
                 case APPROVE -> approve(client);
-                case UNDO -> undo(client);
+                case UNDO -> undo(daemon);
             }
         }
     }
@@ -91,13 +94,14 @@ final class RolloutControlCommand extends RolloutCommand {
         print(client, report, "approved; " + RolloutText.result(report));
     }
 
-    private void undo(RumorClient client) {
+    private void undo(ReconnectingClient daemon) {
+        RumorClient client = daemon.current();
         RolloutReport report = client.undoRollout(id, message.text());
         print(client, report, "rollout " + id + " undone: its keys have their previous values");
         List<String> keys =
                 report.status().changes().stream().map(KeyChange::key).toList();
         UnsignedWrites.warnOfKeys(client, keys, stdio);
-        awaitJobs(within -> client.awaitJobs(keys, within));
+        awaitJobs(within -> daemon.await(within, Duration.ZERO, (each, time) -> each.awaitJobs(keys, time)));
     }
 
     /// Another end of the rollout can win against the request.

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,8 @@ public record ChangeCommand(
         boolean fits = changed.getBytes(StandardCharsets.UTF_8).length <= MAX_VARIABLE_BYTES;
         Map<String, String> environment = new HashMap<>(connection);
         environment.put("RUMOR_PREFIX", prefix);
-        environment.put("RUMOR_CHANGED", fits && !changed.contains("\0") ? changed : "");
+        environment.put(
+                "RUMOR_CHANGED", fits && !changed.contains("\0") && HostText.isEncodable(changed) ? changed : "");
         LastLines lines = new LastLines();
         try (CommandOutput output =
                 outputFile == null ? CommandOutput.copied(lines) : CommandOutput.toFile(outputFile, lines)) {
