@@ -24,6 +24,14 @@ public final class ConsumerMessages {
     /// See `ConsumerSignal` in client.proto.
     public static final int MAX_UNTAKEN_BYTES = 1 << 20;
 
+    /// A daemon that stops adds this line to the results of each open wait.
+    public static final ConsumerResult WAIT_CUT_SHORT = new ConsumerResult(
+            "",
+            "",
+            ConsumerResult.State.UNKNOWN,
+            "unknown: the daemon has stopped before the end of the wait",
+            Optional.empty());
+
     private ConsumerMessages() {}
 
     static ReadRequest.Builder toProtobuf(

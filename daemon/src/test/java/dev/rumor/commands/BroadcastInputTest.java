@@ -4,11 +4,16 @@ import static dev.rumor.commands.RunningCommand.run;
 import static dev.rumor.commands.RunningCommand.start;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.ContinuedWait;
+import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.commands.RunningCommand.Result;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -17,6 +22,9 @@ import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +114,37 @@ class BroadcastInputTest {
             assertThat(sender.result().code()).isZero();
         }
         assertThat(run(node, "read").out()).isEqualTo("x\n");
+    }
+
+    @Test
+    void aContinuedWaitDoesNotForgetAHostThatHasGone(@TempDir Path other) throws IOException {
+        Rumor second = nodes.startDurable("n2", other, "seeds", address);
+        try (RumorClient client = RumorClient.connect(second.address(), TestTimeout.LIMIT)) {
+            client.consume(ConsumerOptions.of("c", "t")).close();
+        }
+        await().until(() -> run(node, "consumers").out().contains("n2"));
+        second.close();
+
+        try (var daemon =
+                new ReconnectingClient(() -> RumorClient.connect(node.address(), TestTimeout.LIMIT), _ -> {})) {
+            RecordId id = daemon.current().broadcast("t", new byte[1]);
+            handleOne();
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            List<ConsumerResult> results =
+                    ContinuedWait.run(daemon, TestTimeout.LIMIT, Duration.ZERO, (client, time) -> {
+                        if (isFirst.getAndSet(false)) {
+                            assertThat(run(node, "evict n2 --yes --force").code())
+                                    .isZero();
+                            node.close();
+                            assertThatCode(this::startNode).doesNotThrowAnyException();
+                        }
+                        return client.awaitHandling(id, time).consumers();
+                    });
+
+            assertThat(results)
+                    .extracting(each -> each.host() + " " + each.state())
+                    .containsExactly("n1 HANDLED", "n2 UNKNOWN");
+        }
     }
 
     @ParameterizedTest

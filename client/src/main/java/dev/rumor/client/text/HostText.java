@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,22 @@ public final class HostText {
 
     public static boolean isEncodable(String text) {
         return CHARSET.newEncoder().canEncode(text);
+    }
+
+    /// Writes NUL, and each character that the locale lacks, as a backslash, `u` and four hexadecimal digits.
+    public static String escapeForVariable(String text) {
+        StringBuilder escaped = new StringBuilder();
+        for (int point : text.codePoints().toArray()) {
+            String each = Character.toString(point);
+            if (point != 0 && isEncodable(each)) {
+                escaped.append(each);
+            } else {
+                each.chars()
+                        .forEach(unit ->
+                                escaped.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
+            }
+        }
+        return escaped.toString();
     }
 
     /// Call this before you start a process whose arguments or variables contain text of a user.

@@ -101,7 +101,7 @@ public final class ClusterConsumers<T extends ProgramEntry<T>, S> {
     }
 
     public void close() {
-        List.copyOf(waits).forEach(HandlingWait::end);
+        List.copyOf(waits).forEach(each -> each.end(true));
     }
 
     // --- lists and removals

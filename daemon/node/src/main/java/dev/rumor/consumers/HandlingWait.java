@@ -1,5 +1,6 @@
 package dev.rumor.consumers;
 
+import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.host.TypedQuestion;
@@ -215,14 +216,21 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         return Math.clamp(remaining - Math.min(MAX_TRAVEL_MILLIS, remaining / 2), 0, ConsumerAnswers.MAX_HOLD_MILLIS);
     }
 
+    private void end() {
+        end(false);
+    }
+
     /// Reports the present results, unless it has ended already.
-    void end() {
+    void end(boolean isStopping) {
         if (done.isDone()) {
             return;
         }
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
             report.addFirst(quorum.describe(members, status.isCaughtUp()));
+        }
+        if (isStopping && !asksOnce && !Handling.areHandled(report)) {
+            report.addFirst(ConsumerMessages.WAIT_CUT_SHORT);
         }
         done.complete(List.copyOf(report));
     }

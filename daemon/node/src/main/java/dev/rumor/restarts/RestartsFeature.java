@@ -175,8 +175,10 @@ public final class RestartsFeature implements NodeFeature {
         if (recovering.contains(pacing.restarts())) {
             return outage(State.RESTARTING, "waiting for " + quoted + " to start");
         }
-        List<RestartHost.Instance> found = host.instances(pacing.restarts()).orElse(List.of());
-        if (found.isEmpty()) {
+        List<RestartHost.Instance> found = host.instances(pacing.restarts()).orElse(null);
+        if (found == null) {
+            return outage(State.WAITING, "waiting for the catalogue of services");
+        } else if (found.isEmpty()) {
             return outage(State.FAILING, "failing: " + quoted + " is not registered");
         }
         return outage(State.FAILING, "failing: " + quoted + " is down")

@@ -83,7 +83,7 @@ class LauncherLocaleIT {
 
             rumor set a/grüße Zürich >/dev/null
             rumor tail --from start --limit 1 --exec 'echo "$RUMOR_TOPIC é"'
-            rumor watch a/ --write ä --once >/dev/null
+            rumor watch a/ --write ä --exec 'kill $PPID' || [ $? = 143 ]
             cat ä/grüße
             """)).containsExactly("köln é", "Zürich");
     }
@@ -109,10 +109,9 @@ class LauncherLocaleIT {
         assertThat(output("""
             rumor set a/東京 1 >/dev/null
             export LOCPATH=$PWD LANG=de_DE
-            rumor watch a/ --once --exec 'echo "[$RUMOR_CHANGED]"'
-            rumor tail --from start --limit 1 --attempts 1 --exec 'echo "$RUMOR_TOPIC"' 2>log || true
-            grep -o -m 1 'RUMOR_TOPIC has a character outside ISO-8859-1' log
-            """)).containsExactly("[]", "RUMOR_TOPIC has a character outside ISO-8859-1");
+            rumor watch a/ --exec 'echo "[$RUMOR_CHANGED]"; kill $PPID' || [ $? = 143 ]
+            rumor tail --from start --limit 1 --exec 'printf "%s\\n" "$RUMOR_TOPIC"'
+            """)).containsExactly("[]", "\\u6771\\u4eac");
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commands of `rumor apply` that outlast a signal, a change of their file, their runner or their daemon.
@@ -96,8 +97,9 @@ class RunningCommandsIT {
         assertNothingIsRepeated("c");
     }
 
-    @Test
-    void sendersContinueTheirWaitsAfterARestartOfTheirDaemon() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    void sendersContinueTheirWaitsAfterARestartOfTheirDaemon(String signal) throws IOException {
         String id = beginCommands();
         String[] wait = {"--wait=handled", "--within=" + TestTimeout.OPTION};
         try (Program broadcast = daemon.startCommand("broadcast", "--topic=ops", "y", wait[0], wait[1]);
@@ -105,7 +107,8 @@ class RunningCommandsIT {
             await().until(() ->
                     !broadcast.outputLines().isEmpty() && !set.outputLines().isEmpty());
 
-            daemon.kill();
+            daemon.signal(signal);
+            daemon.exitCode();
             host.write("go", "");
             daemon.start().awaitReady();
 
@@ -140,24 +143,30 @@ class RunningCommandsIT {
         }
     }
 
+    /// A failed reload runs again for the return to the previous files.
     @ParameterizedTest
-    @ValueSource(strings = {"directory = '../app'", ""})
-    void aReloadThatKillsItsRunnerIsRepeatedOnce(String directory) throws IOException {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            directory = '../app' | kill -9 $PPID; sleep 600 | 137 | ..
+            directory = '../app' | kill $PPID; exit 1       | 143 | ....
+            ""                   | kill -9 $PPID; sleep 600 | 137 | ..
+            ""                   | kill $PPID               | 143 | ..
+            """)
+    void aReloadThatEndsItsRunnerIsRepeatedOnce(String directory, String command, int code, String runs)
+            throws IOException {
         host.write(
-                "jobs/app.toml",
-                "sources = ['app/']\nreload = 'printf . >>reloaded; kill -9 $PPID; sleep 600'\n" + directory);
+                "jobs/app.toml", "sources = ['app/']\nreload = 'printf . >>reloaded; " + command + "'\n" + directory);
         host.rumor("set", "app/rate", "1");
         List<String> environment = List.of("env", "XDG_STATE_HOME=" + host.path("state"));
 
         for (int run = 0; run < 2; run++) {
             host.start(environment);
-            assertThat(host.process().exitCode()).isEqualTo(137);
+            assertThat(host.process().exitCode()).isEqualTo(code);
         }
         host.start(environment);
 
         host.awaitFinding("interrupted twice");
 
         await().untilAsserted(() -> assertThat(host.rumor("consumers")).contains("failing: reload: interrupted twice"));
-        assertThat(host.read("reloaded")).isEqualTo("..");
+        assertThat(host.read("reloaded")).isEqualTo(runs);
     }
 }

@@ -154,6 +154,7 @@ class SystemdJobsIT {
                 Files.writeString(other.resolve(file), host.sh("cat /etc/rumor/" + file) + "\n");
                 second.sh("install -D /host/" + file + " /etc/rumor/" + file);
             }
+            second.sh("echo RUMOR_NODE=127.0.0.1:7401 >/etc/rumor/apply.env");
             addHandler(
                     second, other, handler, "RUMOR_NAME=web-1 RUMOR_LISTEN=127.0.0.1:7401 RUMOR_SEEDS=127.0.0.1:7400");
             awaitOutput("rumor consumers | grep -c 'upgrade.*running'", "2");

@@ -1,11 +1,13 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.SentRecord;
 import dev.rumor.client.Versions;
+import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.Output;
@@ -88,7 +90,12 @@ final class HandledBroadcaster {
     private int await(SentRecord sent, Duration restartTime) {
         printId(sent.id());
         try {
-            return print(client.await(within, restartTime, (each, time) -> each.awaitHandling(sent, time)));
+            List<ConsumerResult> results = ContinuedWait.run(
+                    client,
+                    within,
+                    restartTime,
+                    (each, time) -> each.awaitHandling(sent, time).consumers());
+            return print(new Handling(sent.id(), results));
         } catch (RumorException e) {
             stdio.printError("the record is stored; continue with: rumor status " + sent.id() + " --wait handled");
             throw e;

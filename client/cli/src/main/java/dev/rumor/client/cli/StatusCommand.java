@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.Handling;
 import dev.rumor.client.Health;
 import dev.rumor.client.MemberFault;
@@ -10,6 +11,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.HandlingPrinter;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -98,9 +100,13 @@ public final class StatusCommand implements Callable<Integer> {
         try (var daemon = new ReconnectingClient(node::connect, stdio::printError)) {
             RumorClient client = daemon.current();
             if (within.isPresent()) {
-                Handling handling =
-                        daemon.await(within.get(), Duration.ZERO, (each, time) -> each.awaitHandling(record, time));
-                return HandlingPrinter.report(handling, json, stdio).number();
+                List<ConsumerResult> results = ContinuedWait.run(
+                        daemon,
+                        within.get(),
+                        Duration.ZERO,
+                        (each, time) -> each.awaitHandling(record, time).consumers());
+                return HandlingPrinter.report(new Handling(record, results), json, stdio)
+                        .number();
             } else if (record != null) {
                 printRecord(client);
             } else {

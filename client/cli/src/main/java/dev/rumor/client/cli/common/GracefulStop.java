@@ -64,6 +64,10 @@ public final class GracefulStop {
                 .join();
     }
 
+    public static boolean hasBegun() {
+        return BEGUN.getCount() == 0;
+    }
+
     /// Whether the process begins to stop within this time.
     public static boolean beginsWithin(Duration time) throws InterruptedException {
         return BEGUN.await(time.toMillis(), TimeUnit.MILLISECONDS);

@@ -54,7 +54,7 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
     }
 
     private int await(ReconnectingClient daemon, BiFunction<RumorClient, Duration, List<ConsumerResult>> request) {
-        return await(within -> daemon.await(within, Duration.ZERO, request));
+        return await(within -> ContinuedWait.run(daemon, within, Duration.ZERO, request));
     }
 
     /// @param request gets the time limit

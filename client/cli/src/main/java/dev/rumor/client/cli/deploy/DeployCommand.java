@@ -13,6 +13,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.PatternOption;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
@@ -129,7 +130,7 @@ public final class DeployCommand extends RolloutCommand {
         Stream<String> changed = deployed.changes().stream().map(KeyChange::key);
         List<String> keys = Stream.concat(inputKeys.stream(), changed).toList();
         try (ReconnectingClient daemon = connectForWait()) {
-            return daemon.await(within, Duration.ZERO, (client, time) -> {
+            return ContinuedWait.run(daemon, within, Duration.ZERO, (client, time) -> {
                 // This can be another node than the one that has reported the end.
                 deployed.rollout().ifPresent(report -> client.awaitRolloutDetails(report.id(), details -> {}));
                 return client.awaitJobs(keys, time);

@@ -8,6 +8,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ContinuedWait;
 import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
@@ -101,7 +102,8 @@ final class RolloutControlCommand extends RolloutCommand {
         List<String> keys =
                 report.status().changes().stream().map(KeyChange::key).toList();
         UnsignedWrites.warnOfKeys(client, keys, stdio);
-        awaitJobs(within -> daemon.await(within, Duration.ZERO, (each, time) -> each.awaitJobs(keys, time)));
+        awaitJobs(
+                within -> ContinuedWait.run(daemon, within, Duration.ZERO, (each, time) -> each.awaitJobs(keys, time)));
     }
 
     /// Another end of the rollout can win against the request.

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
 import java.time.Duration;
@@ -77,8 +78,7 @@ public record Handler(
         all.put("RUMOR_ATTEMPT", String.valueOf(attempt));
         if (event instanceof ReadEvent.Received received) {
             all.put("RUMOR_ID", received.record().id().toString());
-            // A variable cannot contain NUL.
-            all.put("RUMOR_TOPIC", received.record().topic().replace("\0", "\\u0000"));
+            all.put("RUMOR_TOPIC", HostText.escapeForVariable(received.record().topic()));
             all.put("RUMOR_TIME", Timestamps.format(received.record().time()));
         } else {
             all.put("RUMOR_GAP", ((ReadEvent.Gap) event).records().toString());

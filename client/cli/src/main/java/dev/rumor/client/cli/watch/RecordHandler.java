@@ -115,12 +115,12 @@ public final class RecordHandler {
                     && !awaitRetry(consumer, pause(past).minusNanos(System.nanoTime() - past.endNanos()))) {
                 return false;
             }
-            Optional<String> reasonToSkip = handler.reasonToSkip(event, clock.instant());
-            if (reasonToSkip.isPresent()) {
-                log(event, "skipped: " + reasonToSkip.get());
-                acknowledge(consumer, event, Outcome.skipped(reasonToSkip.get()));
+            Optional<Outcome> skippedAtOnce = skip(event);
+            if (skippedAtOnce.isPresent()) {
+                acknowledge(consumer, event, skippedAtOnce.get());
                 return true;
             }
+
             Attempt attempt = new Attempt(Handler.records(event), runner, past.number() + 1, Optional.empty());
             Attempt.Answer answer = begin(consumer, event, attempt);
             state = answer.state();
@@ -135,7 +135,10 @@ public final class RecordHandler {
                 continue;
             }
             HandlerCommand command = new HandlerCommand(handler, event, attempt, store(consumer));
-            past = note(event, attempt.number(), command.run(message -> log(event, message)), Duration.ZERO);
+            // The wait for the attempt has no limit, so the record can be too old by now.
+            Optional<Outcome> skipped = skip(event);
+            Outcome outcome = skipped.isPresent() ? skipped.get() : command.run(message -> log(event, message));
+            past = note(event, attempt.number(), outcome, Duration.ZERO);
             state = finish(consumer, attempt.ended(past.outcome()));
             if (command.wasStopped()) {
                 return false;
@@ -153,6 +156,12 @@ public final class RecordHandler {
             unsaved.remove(origin(event));
         }
         return isSaved || consumer.isConnected();
+    }
+
+    private Optional<Outcome> skip(ReadEvent event) {
+        Optional<String> reason = handler.reasonToSkip(event, clock.instant());
+        reason.ifPresent(text -> log(event, "skipped: " + text));
+        return reason.map(Outcome::skipped);
     }
 
     private void acknowledge(RecordConsumer consumer, ReadEvent event, Outcome outcome) {

@@ -160,6 +160,17 @@ class RecordHandlerTest {
     }
 
     @Test
+    void aRecordThatBecomesTooOldWhileItsAttemptWaitsIsSkipped() throws Exception {
+        maxAge = Duration.ofHours(1);
+        consumer.answers.add(Attempt.Answer.of(Attempt.State.BUSY));
+        consumer.onBegin = () -> now = now.plus(maxAge);
+        run(": >ran", record(ID, ""));
+
+        assertThat(home.resolve("ran")).doesNotExist();
+        assertThat(consumer.outcomes).containsExactly(Outcome.skipped("older than 1 h"));
+    }
+
+    @Test
     void aGapRunsOnlyItsOwnCommand() throws Exception {
         ReadEvent gap = new ReadEvent.Gap(new RecordRange(ID, 5), "");
         run(": >record", gap);
@@ -237,6 +248,7 @@ class RecordHandlerTest {
         final Deque<ReadEvent> events = new ArrayDeque<>();
         final List<Outcome> outcomes = new ArrayList<>();
         Runnable onAcknowledge = () -> {};
+        Runnable onBegin = () -> {};
         Runnable onEnd = () -> {};
         boolean saves = true;
         int flushes;
@@ -247,6 +259,8 @@ class RecordHandlerTest {
         public Attempt.Answer store(Attempt attempt, boolean begins) {
             if (attempt.outcome().isPresent()) {
                 onEnd.run();
+            } else if (begins) {
+                onBegin.run();
             }
             return begins && !answers.isEmpty() ? answers.remove() : Attempt.Answer.of(Attempt.State.UNKNOWN);
         }

@@ -1,16 +1,21 @@
 package dev.rumor.client.cli.apply;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.common.LocalTokens;
 import dev.rumor.client.cli.watch.FileWrites;
 import dev.rumor.client.cli.watch.KeyState;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,23 +23,29 @@ import org.jspecify.annotations.NullMarked;
 /// would otherwise run for ever.
 ///
 /// The file exists from the first reload of an update until the end of that update, so the reloads for a return to the
-/// previous files count too.
+/// previous files count too. A command like `systemctl reboot` returns before this process ends. So if the next process
+/// would reload again, the file remains for some seconds longer. This class is thread-safe.
 @NullMarked
 final class InterruptedReloads {
 
     private static final int MAX_BEGUN = 2;
 
+    static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+
     private final Path file;
     private final String command;
     private final Consumer<String> log;
+    private final Executor later;
     private String change = "";
 
     /// Whether the file already counts this process for the change.
     private boolean isCounted;
 
-    private volatile boolean isRefusing;
+    private boolean isUpdating;
+    private boolean isRefusing;
 
-    InterruptedReloads(Path file, Job job, Consumer<String> log) {
+    InterruptedReloads(Path file, Job job, Executor later, Consumer<String> log) {
+        this.later = later;
         this.file = file;
         this.command = job.commands().reload().orElse("");
         this.log = log;
@@ -51,11 +62,12 @@ final class InterruptedReloads {
     }
 
     /// Returns why the job must not reload for this change.
-    Optional<StepFailure> beginUpdate(String newestWrite) {
+    synchronized Optional<StepFailure> beginUpdate(String newestWrite) {
         String next = hash(newestWrite + " " + command);
         isCounted &= next.equals(change);
         change = next;
         isRefusing = !isCounted && begun() >= MAX_BEGUN;
+        isUpdating = !isRefusing;
         return isRefusing
                 ? Optional.of(new StepFailure(
                         "reload: interrupted twice, so it is not repeated; change a key or the command, or send SIGHUP",
@@ -74,25 +86,45 @@ final class InterruptedReloads {
     }
 
     /// A full disk must not keep the program from its previous files, so a failure is only logged.
-    void beginReload() {
+    synchronized void beginReload() {
         try {
             if (!isCounted) {
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                Path directory = Files.createDirectories(Objects.requireNonNull(file.getParent()));
                 FileWrites.replacePrivately(file, (change + " " + (begun() + 1)).getBytes(StandardCharsets.UTF_8));
                 isCounted = true;
+                try (FileChannel entries = FileChannel.open(directory)) {
+                    entries.force(true);
+                }
             }
         } catch (IOException e) {
             log.accept("warning: cannot count the reloads: " + StepFailure.describe(e));
         }
     }
 
-    void endUpdate() {
+    /// @param isDone whether the next process would find nothing to reload
+    synchronized void endUpdate(boolean isDone) {
+        isUpdating = false;
+        if (isDone || !isCounted) {
+            forget();
+        } else {
+            later.execute(this::forgetUnlessStopping);
+        }
+    }
+
+    /// Also call this when the job ends before its process.
+    synchronized void forgetUnlessStopping() {
+        if (isCounted && !isUpdating && !GracefulStop.hasBegun()) {
+            forget();
+        }
+    }
+
+    private void forget() {
         isCounted = false;
         file.toFile().delete();
     }
 
-    /// Permits the next reload. Any thread can call this.
-    void retry() {
+    /// Permits the next reload.
+    synchronized void retry() {
         if (isRefusing) {
             file.toFile().delete();
         }

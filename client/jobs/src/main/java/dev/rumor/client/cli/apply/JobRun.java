@@ -60,7 +60,8 @@ final class JobRun implements AutoCloseable {
         Path directory =
                 target.directory().isPresent() ? target.directory().get() : Files.createTempDirectory("rumor-job");
         files = new FileSet(target.layout(directory), job.name(), log);
-        interruptions = new InterruptedReloads(files.privateDirectory().resolve("reloads"), job, log);
+        interruptions =
+                new InterruptedReloads(files.privateDirectory().resolve("reloads"), job, InterruptedReloads.LATER, log);
     }
 
     /// Until [#endWork], the files and the program can disagree. So other jobs of the program wait, and so does a stop.
@@ -149,7 +150,8 @@ final class JobRun implements AutoCloseable {
     /// @param started runs when the job has all its connections
     void follow(ClientProcess process, Runnable started) throws InterruptedException {
         if (job.target().directory().isEmpty() && !process.isTemporary()) {
-            interruptions = new InterruptedReloads(InterruptedReloads.fileOfUser(job, addresses), job, log);
+            interruptions = new InterruptedReloads(
+                    InterruptedReloads.fileOfUser(job, addresses), job, InterruptedReloads.LATER, log);
         }
         Layers layers = new Layers(job, host(node));
         WatchReporter reporter = new WatchReporter(job.name(), status::problem);
@@ -311,6 +313,7 @@ final class JobRun implements AutoCloseable {
     @Override
     public void close() {
         work.close();
+        interruptions.forgetUnlessStopping();
         closeFiles();
     }
 

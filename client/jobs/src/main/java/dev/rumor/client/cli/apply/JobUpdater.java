@@ -166,7 +166,8 @@ final class JobUpdater {
             return new ChangeSearch.Result(refused, new TreeMap<>(), false, Optional.empty());
         }
         ChangeSearch.Result result = search(instances, isNew);
-        interruptions.endUpdate();
+        interruptions.endUpdate(
+                result.failure().isEmpty() && layers.job().target().directory().isPresent());
         return result;
     }
 

@@ -109,4 +109,25 @@ class InterruptedReloadsTest extends JobScenario {
         assertThat(update()).startsWith("reload: interrupted twice");
         assertThat(reloads()).containsExactly("1 x", "taken", "1 x", "taken", "1 x");
     }
+
+    @Test
+    void aFailedReloadCountsIfItsProcessEndsSoonAfterwards() throws IOException {
+        set("base/a", "taken");
+        for (int start = 0; start < 2; start++) {
+            assertThat(update()).contains("exit code 1");
+            stop();
+        }
+
+        assertThat(update()).startsWith("reload: interrupted twice");
+    }
+
+    @Test
+    void aProcessThatOutlivesItsReloadDoesNotCount() throws IOException {
+        set("base/a", "taken");
+        for (int start = 0; start < 4; start++) {
+            assertThat(update()).contains("exit code 1");
+            timers.forEach(Runnable::run);
+            stop();
+        }
+    }
 }

@@ -36,6 +36,7 @@ abstract class JobScenario {
     Reloads reloads = Reloads.UNOBSERVED;
     JobUpdater.Outcome outcome;
     InterruptedReloads interruptions;
+    final List<Runnable> timers = new ArrayList<>();
 
     @TempDir
     Path home;
@@ -119,7 +120,7 @@ abstract class JobScenario {
         if (files == null) {
             Job job = job();
             files = new FileSet(job.target().layout(file("")), "job", log::add);
-            interruptions = new InterruptedReloads(home.resolve("begun"), job, log::add);
+            interruptions = new InterruptedReloads(home.resolve("begun"), job, timers::add, log::add);
             updater = new JobUpdater(
                     new Layers(job, HOST), files, Map.of(), nanos -> true, reloads, interruptions, log::add);
         }
