@@ -96,7 +96,8 @@ final class ConsumerProgress {
     }
 
     boolean isGapNext(Origin origin) {
-        return hasPending(origin) && pending.get(origin).getFirst().isGap;
+        var events = pending.get(origin);
+        return events != null && !events.isEmpty() && events.getFirst().isGap;
     }
 
     /// A record that the connection has got, and has not acknowledged.

@@ -184,10 +184,10 @@ class SystemdJobsIT {
 
     private static void addHandler(SystemdHost on, Path files, String handler, String settings) throws IOException {
         Files.writeString(files.resolve("upgrade.toml"), handler);
-        on.sh(
-                "set -e; install -D /host/upgrade.toml /etc/rumor/jobs/upgrade.toml; cp /packages/rumor_*_amd64.deb /srv/rumor.deb;"
-                        + " printf '%s\\n' " + settings + " >/etc/rumor/rumor.env;"
-                        + " dpkg --force-confold --install /srv/rumor.deb; systemctl enable --now rumor-apply");
+        on.sh("set -e; install -D /host/upgrade.toml /etc/rumor/jobs/upgrade.toml;"
+                + " cp /packages/rumor_*_amd64.deb /srv/rumor.deb;"
+                + " printf '%s\\n' " + settings + " >/etc/rumor/rumor.env;"
+                + " dpkg --force-confold --install /srv/rumor.deb; systemctl enable --now rumor-apply");
     }
 
     /// Two jobs feed the program.

@@ -43,7 +43,8 @@ public final class TailCommand implements Callable<Integer> {
         "",
         "The command of --exec gets the payload on standard input, and the variables $RUMOR_ID, $RUMOR_TOPIC, "
                 + "$RUMOR_ORIGIN (the name of a member), $RUMOR_TIME and $RUMOR_ATTEMPT. A failed command is repeated, "
-                + "with pauses that grow from 1s to 1m. Later records wait for it. After Ctrl-C or SIGTERM, a running command gets 45s to finish.",
+                + "with pauses that grow from 1s to 1m. Later records wait for it. After Ctrl-C or SIGTERM, a "
+                + "running command gets 45s to finish.",
         ""
     };
 

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,12 +27,14 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
     /// Connects for a change and its wait. The wait can continue only at the same daemon with the same data, because
     /// the jobs would have handled the older keys of any other.
     public ReconnectingClient connect(NodeOptions node) {
-        AtomicReference<String> first = new AtomicReference<>();
+        List<String> first = new CopyOnWriteArrayList<>();
         Supplier<RumorClient> sameDaemon = () -> {
             RumorClient client = node.connect();
             try {
                 String origin = client.status().origin();
-                if (!first.compareAndSet(null, origin) && (origin.isEmpty() || !origin.equals(first.get()))) {
+                if (first.isEmpty()) {
+                    first.add(origin);
+                } else if (origin.isEmpty() || !first.contains(origin)) {
                     throw RumorException.failed("the daemon that has stored the change is not back with its data");
                 }
                 return client;
