@@ -75,7 +75,7 @@ class ApplyJobsIT {
 
     @Test
     void aHangingOrFailingJobDelaysNoOther() throws IOException {
-        host.install("hang", "echo yes >hangs; exec sleep 3600");
+        host.install("hang", "echo yes >hangs; until [ -e go ]; do sleep 0.1; done; echo ended >hangs");
         job("hanging", "reload = 'hang'\ntimeout = '1h'");
         job("failing", "check = 'false'");
         job("working", "");
@@ -89,7 +89,12 @@ class ApplyJobsIT {
 
         job("hanging", "");
         reload();
-        host.awaitFile("hanging/value", "2");
+        set("base/value", "3");
+        host.awaitFile("working/value", "3");
+
+        host.write("go", "");
+        host.awaitFile("hanging/value", "3");
+        host.awaitFile("hangs", "ended");
     }
 
     @Test
