@@ -184,7 +184,8 @@ class StrangerIT extends SecuredNodes {
                 Request decoded = ClientCodec.decodeRequest(ByteBuffer.wrap(frame));
                 hasReply = !(decoded instanceof Request.Gate
                         || decoded instanceof Request.Watcher
-                        || decoded instanceof Request.Scope);
+                        || decoded instanceof Request.Scope
+                        || decoded instanceof Request.Signal);
             } catch (MalformedException wouldCloseTheConnection) {
                 continue;
             }
