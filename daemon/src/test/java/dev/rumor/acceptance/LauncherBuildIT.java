@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +103,13 @@ class LauncherBuildIT {
     @Test
     void aChangedSourceStartsABuild() throws IOException {
         messages();
+        // The `find` of BusyBox compares whole seconds.
+        FileTime earlier = FileTime.from(Instant.now().minusSeconds(60));
+        try (Stream<Path> all = Files.walk(checkout)) {
+            for (Path each : all.toList()) {
+                Files.setLastModifiedTime(each, earlier);
+            }
+        }
         Files.createDirectories(checkout.resolve("daemon/src/test"));
         Files.writeString(checkout.resolve("daemon/src/test/SomethingTest.java"), "");
         assertThat(messages()).as("tests are not part of the program").isEmpty();
