@@ -115,4 +115,23 @@ class FollowingCommandsTest {
         assertThat(tail.result().code()).isZero();
         assertThat(run(restarted, "status " + id).out()).endsWith("handled on 1 of 1 hosts\n");
     }
+
+    @Test
+    void aHandlerSaysThatItsResultWaitsForTheDaemon() throws IOException {
+        Rumor n1 = startNode("n1");
+        run(n1, "broadcast first");
+        run(n1, "tail --from start --limit 1 --consumer c");
+        String id = run(n1, "broadcast x").out().strip();
+        String command = "cd '" + home + "'; echo run >>runs; until [ -e go ]; do sleep 0.1; done";
+        RunningCommand tail = start(n1, "tail --limit 1 --consumer c --exec", command);
+        await().until(() -> Files.exists(home.resolve("runs")));
+        n1.close();
+        Files.createFile(home.resolve("go"));
+        tail.awaitErr("record " + id + ": cannot give the result to the daemon; trying again");
+        Rumor restarted = startNode("n1", "listen", TestNodes.address(n1));
+        assertThat(tail.result().code()).isZero();
+        assertThat(tail.result().err()).containsOnlyOnce("cannot give the result");
+        assertThat(home.resolve("runs")).hasContent("run");
+        assertThat(run(restarted, "status " + id).out()).endsWith("handled on 1 of 1 hosts\n");
+    }
 }

@@ -139,7 +139,7 @@ public final class RecordHandler {
             Optional<Outcome> skipped = skip(event);
             Outcome outcome = skipped.isPresent() ? skipped.get() : command.run(message -> log(event, message));
             past = note(event, attempt.number(), outcome, Duration.ZERO);
-            state = finish(consumer, attempt.ended(past.outcome()));
+            state = finish(consumer, event, attempt.ended(past.outcome()));
             if (command.wasStopped()) {
                 return false;
             } else if (past.outcome().kind() == Outcome.Kind.RETRYING && state == Attempt.State.UNKNOWN) {
@@ -210,8 +210,13 @@ public final class RecordHandler {
     }
 
     /// Waits for a daemon that is away, also during a stop.
-    private static Attempt.State finish(RecordConsumer consumer, Attempt attempt) throws InterruptedException {
+    private Attempt.State finish(RecordConsumer consumer, ReadEvent event, Attempt attempt)
+            throws InterruptedException {
         Attempt.State state = store(consumer).store(attempt, false).state();
+        if (state == Attempt.State.UNANSWERED) {
+            // The consumer reports its lost connection only when this thread reads again.
+            log(event, "cannot give the result to the daemon; trying again");
+        }
         while (state == Attempt.State.UNANSWERED && !GracefulStop.isOver()) {
             Thread.sleep(REQUEST_PAUSE.toMillis());
             state = store(consumer).store(attempt, false).state();
