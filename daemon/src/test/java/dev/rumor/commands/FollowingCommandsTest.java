@@ -99,13 +99,18 @@ class FollowingCommandsTest {
         assertThat(run(n1, "consumers").out()).containsPattern("\nn2 +c +\\* .*  unknown\n");
     }
 
+    /// Returns the id of a record that the consumer `c` has yet to handle.
+    private static String broadcastToConsumer(Rumor node) {
+        // The status of a record leaves out consumers that began later.
+        run(node, "broadcast first");
+        run(node, "tail --from start --limit 1 --consumer c");
+        return run(node, "broadcast x").out().strip();
+    }
+
     @Test
     void aRepeatingHandlerContinuesAfterARestartOfItsDaemon() throws IOException {
         Rumor n1 = startNode("n1");
-        // The status of a record leaves out consumers that began later.
-        run(n1, "broadcast first");
-        run(n1, "tail --from start --limit 1 --consumer c");
-        String id = run(n1, "broadcast x").out().strip();
+        String id = broadcastToConsumer(n1);
         RunningCommand tail = start(n1, "tail --limit 1 --consumer c --exec", "test -e '" + home + "/go'");
         tail.awaitErr("next attempt");
         n1.close();
@@ -119,9 +124,7 @@ class FollowingCommandsTest {
     @Test
     void aHandlerSaysThatItsResultWaitsForTheDaemon() throws IOException {
         Rumor n1 = startNode("n1");
-        run(n1, "broadcast first");
-        run(n1, "tail --from start --limit 1 --consumer c");
-        String id = run(n1, "broadcast x").out().strip();
+        String id = broadcastToConsumer(n1);
         String command = "cd '" + home + "'; echo run >>runs; until [ -e go ]; do sleep 0.1; done";
         RunningCommand tail = start(n1, "tail --limit 1 --consumer c --exec", command);
         await().until(() -> Files.exists(home.resolve("runs")));
