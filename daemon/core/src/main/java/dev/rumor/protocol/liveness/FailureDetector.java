@@ -366,6 +366,9 @@ public final class FailureDetector implements Reachability {
 
     private void beat() {
         watches.beatAll();
+        if (overload.delaysStart() && !watches.reachesNearlyAll()) {
+            verdicts.awaitUnreached();
+        }
         boolean usesOffers = network.usesOffers();
         wasInformed = wasInformed || usesOffers && isInformed();
         if (phase == Report.Phase.RESUMING && clock.now() >= resumingUntil) {

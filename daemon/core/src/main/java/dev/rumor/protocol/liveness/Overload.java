@@ -25,6 +25,7 @@ final class Overload {
     private boolean wasLastRoundLate;
     private long slowUntil = Long.MIN_VALUE;
     private boolean isOverloaded;
+    private boolean hasSlowPeer;
 
     Overload(Clock clock, Timing timing, Roster roster) {
         this.clock = clock;
@@ -55,7 +56,15 @@ final class Overload {
         for (Watch watch : watches) {
             balance += watch.isSilent() ? 0 : watch.isPeerSlow() ? 1 : -1;
         }
-        isOverloaded = balance > 0 && roster.memberCount() > SMALL_CLUSTER;
+        boolean isLarge = roster.memberCount() > SMALL_CLUSTER;
+        isOverloaded = isLarge && balance > 0;
+        hasSlowPeer = isLarge && watches.stream().anyMatch(each -> !each.isSilent() && each.isPeerSlow());
+    }
+
+    /// Whether a lack of CPU time can delay the first reports on their way to this node. It has few watches while it
+    /// starts, so one slow peer is enough.
+    boolean delaysStart() {
+        return isSlow() || hasSlowPeer;
     }
 
     boolean isOverloaded() {

@@ -88,7 +88,7 @@ public record Timing(long timeout) {
         return (awaitsNeighbour ? 10 : 2) * timeout;
     }
 
-    /// The longest time for the first heartbeat of a neighbour, while this node or its cluster is slow: 2 min.
+    /// The longest time for the first contact with a member, while this node or its cluster is slow: 2 min.
     long slowStart() {
         return 30 * timeout;
     }

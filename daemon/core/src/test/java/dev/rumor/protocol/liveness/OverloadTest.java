@@ -3,6 +3,7 @@ package dev.rumor.protocol.liveness;
 import static dev.rumor.protocol.liveness.ScriptedCluster.DISTANT;
 import static dev.rumor.protocol.liveness.ScriptedCluster.NEIGHBOUR;
 import static dev.rumor.protocol.liveness.ScriptedCluster.SELF;
+import static dev.rumor.protocol.liveness.ScriptedCluster.WITNESS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -126,6 +127,74 @@ class OverloadTest {
         assertThat(ownReports(cluster)).hasSize(1);
         assertThat(cluster.detector.isReachable(DISTANT)).isFalse();
         assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
+    }
+
+    /// The node itself is punctual.
+    private static ScriptedCluster startBesideSlowNeighbour(int furtherMembers) {
+        ScriptedCluster cluster = new ScriptedCluster(false, furtherMembers);
+        cluster.isNeighbourSlow = true;
+        cluster.detector.received(
+                cluster, new Message.Heartbeat(1, 0, 0, Message.Hearing.ONE_WAY, true, 4_000, 0, true));
+        return cluster;
+    }
+
+    @Test
+    void aNodeThatStartsWithASlowFleetWaitsUpToTwoMinutesForMembersThatItHasNotReached() {
+        ScriptedCluster cluster = startBesideSlowNeighbour(30);
+
+        cluster.run(ofSeconds(120));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
+
+        cluster.run(ofSeconds(6));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isTrue();
+    }
+
+    @Test
+    void theLastMembersOfASlowFleetGetNineSecondsAfterMostHaveBeenReached() {
+        ScriptedCluster cluster = startBesideSlowNeighbour(30);
+        cluster.run(ofSeconds(30));
+        List<Origin> most = cluster.others().stream()
+                .map(Member::origin)
+                .filter(each -> !each.equals(DISTANT))
+                .map(each -> each.equals(NEIGHBOUR) ? SELF : each)
+                .toList();
+
+        cluster.receive(report(NEIGHBOUR, 1, most));
+        most.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
+        cluster.run(ofSeconds(7));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
+
+        cluster.run(ofSeconds(3));
+
+        assertThat(cluster.verdicts.missing()).containsExactly(DISTANT);
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isTrue();
+    }
+
+    @Test
+    void aSlowNeighbourInASmallClusterDelaysNoVerdict() {
+        ScriptedCluster cluster = startBesideSlowNeighbour(0);
+
+        cluster.run(ofSeconds(16));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isTrue();
+    }
+
+    @Test
+    void aSlowNodeJudgesNoMemberThatItHasNotReachedButTakesTheVerdictOfAPeer() {
+        ScriptedCluster cluster = slowCluster(0, false);
+        cluster.runSlowly(ofSeconds(90));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
+
+        cluster.detector.received(
+                cluster, new Message.Reports(List.of(), false, List.of(new Message.Countdown(DISTANT, 0))));
+        cluster.detector.run();
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isTrue();
+        assertThat(cluster.verdicts.isAbsent(WITNESS)).isFalse();
     }
 
     @Test
