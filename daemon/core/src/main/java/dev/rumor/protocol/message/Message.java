@@ -525,8 +525,9 @@ public sealed interface Message {
             this(origin, upTo, members, activeHash, isComplete, 0);
         }
 
-        /// Whether these are all active members except those that are too small or have a disk fault. Such a commit
-        /// confirms nothing to clients, and only lets a full log remove records.
+        /// Whether these are all active members except those that are too small, have a disk fault, or are
+        /// unreachable. Such a commit confirms nothing to clients. It lets the origin write further records,
+        /// and a full log remove old ones.
         public boolean excludesSmall() {
             return !isComplete && activeHash != 0;
         }

@@ -52,6 +52,7 @@ import dev.rumor.protocol.writing.DiskHealth;
 import dev.rumor.protocol.writing.Publisher;
 import dev.rumor.protocol.writing.Retention;
 import dev.rumor.protocol.writing.WriteThrottle;
+import dev.rumor.protocol.writing.WriteWindow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,7 +139,17 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
         this.disk = new DiskHealth(context, directory, logs, fetcher, presence);
         this.receipts = new ReceiptTracker(
-                context, settings, random, directory, logs, membership, routes, paths, relay, liveness::isAwaited);
+                context,
+                settings,
+                random,
+                directory,
+                logs,
+                membership,
+                routes,
+                paths,
+                relay,
+                liveness::isAwaited,
+                liveness::unreachable);
         this.relayed = new RelayedStatements(logs, relay, receipts, fetcher);
         this.entries = new EntryExchange(context, settings, membership, links, routes, paths);
         this.antiEntropy =
@@ -147,8 +158,18 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
+        WriteWindow window = new WriteWindow(context, settings, membership, liveness::unreachable);
         this.publisher = new Publisher(
-                context, settings, directory, logs, receipts, throttle, disk, versions::current, links::requireVersion);
+                context,
+                settings,
+                directory,
+                logs,
+                receipts,
+                window,
+                throttle,
+                disk,
+                versions::current,
+                links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
         this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
         this.disputes = new DisputedRemovals(

@@ -21,6 +21,7 @@ import dev.rumor.protocol.routing.OriginLinks;
 import dev.rumor.protocol.routing.Routing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,7 @@ final class ReceiptCollector implements Timed {
     private final CommitAnnouncer announcer;
     private final QuorumWaits waits;
     private final ReceiptQueries queries;
+    private final Supplier<List<Member>> unreachable;
 
     /// The collected logs that have new receipts.
     private final Set<OriginLog> changed = new LinkedHashSet<>();
@@ -74,7 +76,9 @@ final class ReceiptCollector implements Timed {
             ReceiptSender sender,
             CommitAnnouncer announcer,
             QuorumWaits waits,
-            ReceiptQueries queries) {
+            ReceiptQueries queries,
+            Supplier<List<Member>> unreachable) {
+        this.unreachable = unreachable;
         this.queries = queries;
         this.context = context;
         this.allowsGaps = settings.retention().whenFull() != Settings.WhenFull.REFUSE;
@@ -326,7 +330,16 @@ final class ReceiptCollector implements Timed {
     private void evaluate(OriginLog log, boolean isConfirmed) {
         // The commit outlives a disk fault, and the recovered member may still lack the records.
         if (membership.hasFaulty() && (allowsGaps || !membership.hasDiskFault())) {
-            evaluateWithoutSmall(log);
+            evaluateWithoutSmall(log, Collections.emptySet());
+        }
+        // The origin can wait for the members that remain, see WriteWindow.
+        if (allowsGaps && log.demand().isRecentlyUrgent(context.now())) {
+            List<Member> missing = unreachable.get();
+            if (!missing.isEmpty()) {
+                evaluateWithoutSmall(
+                        log,
+                        new LinkedHashSet<>(missing.stream().map(Member::origin).toList()));
+            }
         }
         boolean isCurrent = log.commits().activeVersion() == membership.activeVersion();
         if (isConfirmed || log.demand().hasWaits() || !isCurrent || table.hasEnoughReceipts(log)) {
@@ -351,14 +364,15 @@ final class ReceiptCollector implements Timed {
         waits.confirm(log, stored);
     }
 
-    private void evaluateWithoutSmall(OriginLog log) {
+    /// @param missing further members that do not count
+    private void evaluateWithoutSmall(OriginLog log, Set<Origin> missing) {
         int activeHash = membership.activeHash();
         long known = Math.max(log.commits().upToFor(activeHash), log.commits().withoutSmallFor(activeHash));
         long upTo = Long.MAX_VALUE;
         int members = 0;
         int small = 0;
         for (Member member : membership.all()) {
-            if (member.isActive() && membership.isFaulty(member)) {
+            if (member.isActive() && (membership.isFaulty(member) || missing.contains(member.origin()))) {
                 small++;
             } else if (member.isActive()) {
                 members++;
@@ -368,8 +382,8 @@ final class ReceiptCollector implements Timed {
                 }
             }
         }
-        // Unlike a small member, one with a disk fault has no copy of the records.
-        boolean hasEnoughCopies = members > (membership.hasDiskFault() ? small : 0);
+        // Unlike a small member, a missing one and one with a disk fault have no copy of the records.
+        boolean hasEnoughCopies = members > (membership.hasDiskFault() || !missing.isEmpty() ? small : 0);
         if (hasEnoughCopies && small > 0 && members + small >= membership.activeMembers()) {
             commitWithoutSmall(log, new Commit(log.origin(), log.positionAt(upTo), members, activeHash, false), true);
         }

@@ -57,7 +57,8 @@ public final class ReceiptTracker implements Timed {
             Topology routes,
             Paths paths,
             Relay relay,
-            Predicate<Member> isAwaited) {
+            Predicate<Member> isAwaited,
+            Supplier<List<Member>> unreachable) {
         this.logs = logs;
         this.routes = routes;
         this.byCheckpoint = new ReceiptsByCheckpoint(context, routes);
@@ -82,7 +83,8 @@ public final class ReceiptTracker implements Timed {
                 sender,
                 announcer,
                 waits,
-                queries);
+                queries,
+                unreachable);
         this.statusQueries = new StatusQueries(context, logs, routes, membership, table, checkpoints, isAwaited);
         this.polls = new WaitPolls(context, policy, membership, waits, statusQueries);
         this.timed = Timed.inOrder(

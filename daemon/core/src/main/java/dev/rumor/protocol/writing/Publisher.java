@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 /// Writes the records of clients to the log of this node.
 ///
 /// One run is written at a time. Records that arrive in the meantime form the next run, so that a slow disk
-/// leads to larger runs and not to a longer queue of writes. Records also wait while the log is full, see
-/// [WriteThrottle].
+/// leads to larger runs and not to a longer queue of writes. Records also wait for slow members and for room in
+/// the log, see [WriteWindow] and [WriteThrottle].
 public final class Publisher implements Timed {
 
     private static final int MAX_RUN_BYTES = 256 << 10;
@@ -45,16 +45,19 @@ public final class Publisher implements Timed {
     /// How long requests wait for the member list of a new peer. Shorter than the default timeout of a client.
     private static final long MEMBER_LIST_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private record Waiting(Event.BroadcastRequested request, long since) {}
+
     private final Context context;
     private final Settings settings;
     private final Directory directory;
     private final Logs logs;
     private final ReceiptTracker receipts;
+    private final WriteWindow window;
     private final WriteThrottle throttle;
     private final DiskHealth disk;
     private final Supplier<ClusterVersion> version;
     private final Function<ClusterVersion, Rejection> requireVersion;
-    private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
     /// The requests of the run that is being written.
     private List<Event.BroadcastRequested> writing = List.of();
@@ -78,6 +81,7 @@ public final class Publisher implements Timed {
             Directory directory,
             Logs logs,
             ReceiptTracker receipts,
+            WriteWindow window,
             WriteThrottle throttle,
             DiskHealth disk,
             Supplier<ClusterVersion> version,
@@ -89,6 +93,7 @@ public final class Publisher implements Timed {
         this.directory = directory;
         this.logs = logs;
         this.receipts = receipts;
+        this.window = window;
         this.throttle = throttle;
         this.disk = disk;
     }
@@ -100,7 +105,7 @@ public final class Publisher implements Timed {
             context.add(rejection.of(request.request()));
             return;
         }
-        waiting.add(request);
+        waiting.add(new Waiting(request, context.now()));
         waitingBytes += cost(request);
         waitingRecords += request.draft().count();
         write();
@@ -141,7 +146,8 @@ public final class Publisher implements Timed {
                             + MAX_REQUESTS);
         }
         if (waitingBytes > MAX_WAITING_BYTES) {
-            String cause = throttle.isWaiting() ? "other members are too slow: " : "the disk is too slow: ";
+            boolean awaitsMembers = throttle.isWaiting() || window.needsReceipts();
+            String cause = awaitsMembers ? "other members are too slow: " : "the disk is too slow: ";
             return new Rejection(Kind.OVERLOADED, cause + waitingBytes + " bytes are waiting to be written");
         }
         // This comes last, because a request that fails for another reason must not raise the version.
@@ -162,8 +168,8 @@ public final class Publisher implements Timed {
         if (versionDeadline == Context.NEVER) {
             return true;
         }
-        for (Iterator<Event.BroadcastRequested> each = waiting.iterator(); each.hasNext(); ) {
-            Event.BroadcastRequested request = each.next();
+        for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
+            Event.BroadcastRequested request = each.next().request;
             Rejection rejection = requireVersion.apply(request.draft().clusterVersion());
             if (awaitsMemberList(rejection) && refusal.isEmpty()) {
                 return false;
@@ -192,12 +198,18 @@ public final class Publisher implements Timed {
 
     /// Writes the next run, unless one is being written or the log has no room. Called after each event.
     public void write() {
+        window.endWait();
         if (!decideVersion() || !writing.isEmpty() || waiting.isEmpty() || !directory.isOpen()) {
             return;
         }
-        if (waiting.peek().draft().freesSpace()) {
+        Waiting next = waiting.element();
+        OriginLog own = logs.get(directory.origin());
+        if (next.request.draft().freesSpace()) {
             throttle.endWait();
-        } else if (!throttle.admits(directory.origin(), Run.RUN_OVERHEAD_BYTES + cost(waiting.peek()))) {
+        } else if (own != null && refusal.isEmpty() && !window.admits(own, next.since)) {
+            throttle.endWait();
+            return;
+        } else if (!throttle.admits(directory.origin(), Run.RUN_OVERHEAD_BYTES + cost(next.request), next.since)) {
             if (!refusal.isEmpty() || throttle.isStalled()) {
                 rejectWaiting(refusal.isEmpty() ? full() : new Rejection(Kind.STOPPING, refusal));
                 write();
@@ -213,8 +225,8 @@ public final class Publisher implements Timed {
         List<Run.Draft> drafts = new ArrayList<>();
         long cost = Run.RUN_OVERHEAD_BYTES;
         int count = 0;
-        while (!waiting.isEmpty() && (writing.isEmpty() || fitsIntoRun(cost + cost(waiting.peek())))) {
-            Event.BroadcastRequested request = waiting.remove();
+        while (!waiting.isEmpty() && (writing.isEmpty() || fitsIntoRun(cost + cost(waiting.peek().request)))) {
+            Event.BroadcastRequested request = waiting.remove().request;
             writing.add(request);
             drafts.add(request.draft());
             cost += cost(request);
@@ -226,7 +238,8 @@ public final class Publisher implements Timed {
             first = directory.withNumberSeal(first, count);
         }
         logs.appendOwn(directory.origin(), first, count, cost, drafts, isSealed);
-        if (logs.isFull()) {
+        window.written(first + count - 1, cost);
+        if (logs.isFull() || window.needsReceipts()) {
             // The next records wait for the receipts of these.
             logs.get(writtenTo).demand().becameUrgent(first + count - 1, context.now());
         }
@@ -241,12 +254,12 @@ public final class Publisher implements Timed {
 
     /// Rejects all that need room, so that no such record is stored after an earlier one was refused.
     private void rejectWaiting(Rejection rejection) {
-        for (Event.BroadcastRequested request : waiting) {
-            if (!request.draft().freesSpace()) {
-                rejected(request, rejection);
+        for (Waiting each : waiting) {
+            if (!each.request.draft().freesSpace()) {
+                rejected(each.request, rejection);
             }
         }
-        waiting.removeIf(request -> !request.draft().freesSpace());
+        waiting.removeIf(each -> !each.request.draft().freesSpace());
         throttle.endWait();
     }
 
@@ -261,7 +274,7 @@ public final class Publisher implements Timed {
         if (versionDeadline != Context.NEVER) {
             return versionDeadline;
         }
-        return directory.isOpen() ? throttle.alarm() : Context.NEVER;
+        return directory.isOpen() ? Math.min(window.alarm(), throttle.alarm()) : Context.NEVER;
     }
 
     /// Runs are durable. They can include the one that is being written.

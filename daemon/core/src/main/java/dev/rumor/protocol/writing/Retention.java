@@ -15,7 +15,9 @@ import dev.rumor.protocol.presence.Presence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -38,8 +40,8 @@ public final class Retention implements Timed {
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// How long a full log waits for connected members before it removes records that they lack. The time starts
-    /// again whenever they have stored enough to free a quarter of the [#reserve]. It ends before [WriteThrottle]
-    /// gives up.
+    /// again whenever they have stored enough to free a quarter of the [#reserve], or if they [#areCatchingUp]. It
+    /// ends before [WriteThrottle] gives up.
     private static final long GRACE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /// A map that lags for longer has probably stopped, and the host then keeps all further records.
@@ -82,6 +84,9 @@ public final class Retention implements Timed {
     private long graceUntil = Context.NEVER;
     private long freedBeforeGrace;
     private long slowUntil = Long.MIN_VALUE;
+
+    /// The commits of the logs that had uncommitted records when the grace began.
+    private final Map<OriginLog, Long> awaited = new LinkedHashMap<>();
 
     /// When the map last had applied all removable records of a log at its limit.
     private long appliedAt = Long.MIN_VALUE;
@@ -153,9 +158,14 @@ public final class Retention implements Timed {
         List<Effect.Removable> removable = removable(this::removableWhenFull);
         progressAt = removable.equals(lastRemovable) ? progressAt : context.now();
         lastRemovable = removable;
-        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4) {
+        boolean isOver = context.now() >= graceUntil;
+        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4 || isOver && areCatchingUp()) {
             graceUntil = context.now() + GRACE_NANOS;
             freedBeforeGrace = freedBytes;
+            awaited.clear();
+            logs.all().stream()
+                    .filter(log -> committed(log) < log.stored().number())
+                    .forEach(log -> awaited.put(log, committed(log)));
         }
         if (isTrimming || waitsForAll()) {
             return;
@@ -171,6 +181,20 @@ public final class Retention implements Timed {
             return;
         }
         trim(early, removable, limits.maxBytes() - 2 * reserve());
+    }
+
+    /// Whether the members have stored more of each log during the grace, and the writers can continue to wait for
+    /// them.
+    /// The host frees only whole files, so a slow member can make progress for a long time without any effect.
+    private boolean areCatchingUp() {
+        return !awaited.isEmpty()
+                && logs.bytes() <= limits.maxBytes() - reserve() / 4
+                && awaited.entrySet().stream().allMatch(each -> committed(each.getKey()) > each.getValue());
+    }
+
+    /// Whether the log waits for members that catch up. It then stores the requests that must not wait any longer.
+    boolean allowsOverdue() {
+        return graceUntil != Context.NEVER && context.now() < graceUntil && areCatchingUp();
     }
 
     /// With [Settings.WhenFull#REFUSE], no member may get a gap. One that is too small still stores the records, but

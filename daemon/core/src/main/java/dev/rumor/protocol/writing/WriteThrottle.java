@@ -46,12 +46,13 @@ public final class WriteThrottle {
     /// Returns whether the next request can be written now. Otherwise it waits.
     ///
     /// A log that is not full accepts a request of any size, because [Retention] would not make room for it.
-    boolean admits(Origin own, long cost) {
-        if (!logs.isFull() || logs.hasRoom(cost) || hasTurn(own, cost)) {
+    boolean admits(Origin own, long cost, long requestedAt) {
+        long now = context.now();
+        boolean isOverdue = now >= requestedAt + WriteWindow.MAX_WAIT_NANOS && retention.allowsOverdue();
+        if (!logs.isFull() || logs.hasRoom(cost) || hasTurn(own, cost) || isOverdue) {
             endWait();
             return true;
         }
-        long now = context.now();
         if (!isWaiting()) {
             waitingSince = now;
             freedBefore = retention.freedBytes();

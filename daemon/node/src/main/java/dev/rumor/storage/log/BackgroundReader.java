@@ -27,7 +27,7 @@ final class BackgroundReader implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 200;
 
-    /// While clients write records, the thread pauses after each read for this multiple of the time that its
+    /// While clients write a few records, the thread pauses after each read for this multiple of the time that its
     /// processing on the event loop took, and for the time of the read itself. A large read then uses at most a
     /// tenth of the time of the event loop, and half of the time of the disk.
     private static final int PAUSE_FACTOR = 9;
@@ -37,7 +37,7 @@ final class BackgroundReader implements AutoCloseable {
 
     private final SegmentReader segments;
     private final Executor eventLoop;
-    private final BooleanSupplier isWriting;
+    private final BooleanSupplier pausesReads;
     private final StoreObserver observer;
     private final Consumer<String> onFailure;
     private final Logger log;
@@ -46,19 +46,19 @@ final class BackgroundReader implements AutoCloseable {
     /// Whether the last read failed. Only the event loop uses it.
     private boolean failing;
 
-    /// @param isWriting whether clients write records; called on the event loop
+    /// @param pausesReads see [WriteLoad]; called on the event loop
     /// @param onFailure receives the reason on the event loop if an internal error prevents a read
     BackgroundReader(
             String name,
             Disk disk,
             Executor eventLoop,
-            BooleanSupplier isWriting,
+            BooleanSupplier pausesReads,
             StoreObserver observer,
             Consumer<String> onFailure,
             Logger log) {
         this.segments = new SegmentReader(disk);
         this.eventLoop = eventLoop;
-        this.isWriting = isWriting;
+        this.pausesReads = pausesReads;
         this.observer = observer;
         this.onFailure = onFailure;
         this.log = log;
@@ -103,13 +103,13 @@ final class BackgroundReader implements AutoCloseable {
         }
     }
 
-    /// Waits until the event loop has processed the result. While clients write records, it then pauses, so
+    /// Waits until the event loop has processed the result. While clients write a few records, it then pauses, so
     /// that they do not wait for the disk or the event loop.
     private void throttle(long readStart, long readEnd) {
         Semaphore processed = new Semaphore(0);
         AtomicBoolean pauses = new AtomicBoolean();
         Loops.post(eventLoop, () -> {
-            pauses.set(isWriting.getAsBoolean());
+            pauses.set(pausesReads.getAsBoolean());
             processed.release();
         });
         try {

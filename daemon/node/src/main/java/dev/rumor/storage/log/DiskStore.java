@@ -51,9 +51,6 @@ public final class DiskStore implements Store {
     /// A larger backlog is written at once.
     private static final long MAX_DEFERRED_BYTES = 2 << 20;
 
-    /// For this time after a write of a client, the store expects further ones.
-    private static final long WRITING_NANOS = Duration.ofMillis(100).toNanos();
-
     /// The location of a run that is not durable yet. No segment has the number 0.
     private static final long PENDING = 0;
 
@@ -69,8 +66,7 @@ public final class DiskStore implements Store {
     private RetainedSegments segments;
     private LogWriter writer;
     private long backlogBytes;
-    private int urgentRuns;
-    private long lastUrgentWrite = System.nanoTime() - WRITING_NANOS;
+    private final WriteLoad load = new WriteLoad(System.nanoTime());
 
     /// The newest durable runs that are still in memory, oldest first.
     private final Deque<Run> cache = new ArrayDeque<>();
@@ -102,7 +98,7 @@ public final class DiskStore implements Store {
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.format = new DirectoryFormat(options.disk());
         this.reader = new BackgroundReader(
-                options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
+                options.name(), options.disk(), eventLoop, this::pausesReads, observer, this::fail, log);
     }
 
     @Override
@@ -230,7 +226,7 @@ public final class DiskStore implements Store {
                 run, run.end().number() <= existing.end().number(), isUrgent);
         index.add(run, PENDING);
         backlogBytes += run.cost();
-        urgentRuns += isUrgent ? 1 : 0;
+        load.appended(run.cost(), isUrgent, System.nanoTime());
         writer.add(append);
     }
 
@@ -314,8 +310,7 @@ public final class DiskStore implements Store {
         Run run = append.run;
         backlogBytes -= run.cost();
         if (append.isUrgent) {
-            urgentRuns--;
-            lastUrgentWrite = System.nanoTime();
+            load.urgentRunStored(System.nanoTime());
         }
         segments.add(append.segment);
         append.segment.addRun(run, append.isRepair ? 0 : run.cost());
@@ -348,8 +343,8 @@ public final class DiskStore implements Store {
 
     // --- reading
 
-    private boolean isWriting() {
-        return urgentRuns > 0 || System.nanoTime() - lastUrgentWrite < WRITING_NANOS;
+    private boolean pausesReads() {
+        return load.pausesReads(System.nanoTime());
     }
 
     @Override

@@ -61,11 +61,8 @@ final class CommitChecker {
     // --- guarantees
 
     void commitsAreCorrect(ProcessHistory process, Message.Commit commit) {
-        if (commit.excludesSmall()) {
-            Violation.unless(
-                    !tooSmall.isEmpty() || !withDiskFault.isEmpty(),
-                    "%s excludes small members, but there are none",
-                    process.host);
+        // Without faulty members, such a commit excludes unreachable ones, and must be true for a majority.
+        if (commit.excludesSmall() && !(tooSmall.isEmpty() && withDiskFault.isEmpty())) {
             return; // it only allows trims, which are checked
         }
         // Other members repeat the statement of the collector, even if they know fewer active members.
