@@ -3,6 +3,8 @@ package dev.rumor.acceptance;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
 import dev.rumor.node.TestTimeout;
@@ -41,6 +43,7 @@ public final class DaemonProcess implements AutoCloseable {
     /// Null for this build.
     private Path launcher;
 
+    private ConnectOptions clientOptions = ConnectOptions.of(TestTimeout.LIMIT);
     private Program program;
 
     /// Does not start the daemon.
@@ -79,6 +82,12 @@ public final class DaemonProcess implements AutoCloseable {
     /// Runs another build, such as an earlier release. Takes effect at the next start.
     public DaemonProcess withLauncher(Path file) {
         launcher = file;
+        return this;
+    }
+
+    /// For a daemon with security: [#client] uses this token.
+    public DaemonProcess withToken(Path file) {
+        clientOptions = new ConnectOptions(TestTimeout.LIMIT, Credentials.token(file));
         return this;
     }
 
@@ -217,7 +226,7 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     public RumorClient client() {
-        return RumorClient.connect(Address.parse(address()), TestTimeout.LIMIT);
+        return RumorClient.connect(Address.parse(address()), clientOptions);
     }
 
     /// The number of stored records.

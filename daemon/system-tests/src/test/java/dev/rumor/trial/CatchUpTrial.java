@@ -3,12 +3,10 @@ package dev.rumor.trial;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.DaemonProcess;
-import dev.rumor.client.Address;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RumorClient;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
-import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -29,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// Measures how much a member that catches up delays new records. One daemon of three is stopped (SIGSTOP) while
-/// many records are broadcast, and then continues. At the same time, clients of the other two broadcast at a
+/// Measures how much a member that catches up delays new records. One secured daemon of three is stopped (SIGSTOP)
+/// while many records are broadcast, and then continues. At the same time, clients of the other two broadcast at a
 /// constant rate, and a node in this process measures the time until it receives these records.
 @Command(name = "catch-up", description = "Measure how much a member that catches up delays new records.")
 final class CatchUpTrial implements Callable<Integer> {
@@ -62,6 +60,9 @@ final class CatchUpTrial implements Callable<Integer> {
             description = "Treat the member like one on another host: it stores its data in DIR, for example"
                     + " /dev/shm, and gets only unused CPU time.")
     private Path isolated;
+
+    @Option(names = "--launcher", paramLabel = "FILE", description = "Run the daemons of another build.")
+    private Path launcher;
 
     @Spec
     private CommandSpec spec;
@@ -100,20 +101,37 @@ final class CatchUpTrial implements Callable<Integer> {
     }
 
     /// @param other the directory for an isolated member, or null
-    private static Daemons start(Path directory, ScratchDirectory other) throws IOException {
+    private Daemons start(Path directory, ScratchDirectory other) throws IOException {
         if (other != null) {
             Files.createSymbolicLink(directory.resolve("n3"), other.path());
         }
-        return Daemons.of(directory, 3, "--retain-bytes", "8GiB")
-                .withOptimizingCompiler()
-                .start();
+        AdminFiles files = AdminFiles.create(directory);
+        Daemons daemons = Daemons.of(
+                directory,
+                3,
+                "--retain-bytes=8GiB",
+                "--secret-file=" + files.secret(),
+                "--access-file=" + files.access());
+        daemons.all().forEach(each -> each.withToken(files.token()).withLauncher(launcher));
+        return daemons.withOptimizingCompiler().start();
     }
 
     private static Rumor probe(Path directory, Daemons daemons) throws IOException {
         String seeds = daemons.all().stream().map(DaemonProcess::address).collect(Collectors.joining(","));
         String data = directory.resolve("probe").toString();
         return Rumor.start(Config.of(Map.of(
-                "name", "probe", "listen", "127.0.0.1:0", "seeds", seeds, "data-dir", data, "retain-bytes", "8GiB")));
+                "name",
+                "probe",
+                "listen",
+                "127.0.0.1:0",
+                "seeds",
+                seeds,
+                "data-dir",
+                data,
+                "secret-file",
+                directory.resolve("secret").toString(),
+                "retain-bytes",
+                "8GiB")));
     }
 
     private void measure(ReceivedRecord record) {
@@ -126,7 +144,9 @@ final class CatchUpTrial implements Callable<Integer> {
         DaemonProcess first = daemons.all().getFirst();
         DaemonProcess stopped = daemons.all().getLast();
         stopped.signal("STOP");
-        LoadGenerator.broadcast(first.address(), records, 100);
+        try (RumorClient client = first.client()) {
+            LoadGenerator.broadcast(client, records, 100);
+        }
         long recordCount = first.records();
         await("all records on the other nodes")
                 .until(() -> probe.status().records() >= recordCount
@@ -167,9 +187,7 @@ final class CatchUpTrial implements Callable<Integer> {
         private int nextClient;
 
         SteadyTraffic(List<DaemonProcess> daemons, int perSecond) {
-            clients = daemons.stream()
-                    .map(each -> RumorClient.connect(Address.parse(each.address()), TestTimeout.LIMIT))
-                    .toList();
+            clients = daemons.stream().map(DaemonProcess::client).toList();
             scheduler.scheduleAtFixedRate(this::tick, 0, 1_000_000_000L / perSecond, TimeUnit.NANOSECONDS);
         }
 

@@ -28,13 +28,17 @@ final class LoadGenerator {
     /// Returns when all records are acknowledged.
     static void broadcast(String daemon, int records, int payloadBytes) {
         try (RumorClient client = RumorClient.connect(Address.parse(daemon), TestTimeout.LIMIT)) {
-            byte[] payload = new byte[payloadBytes];
-            CompletableFuture<Acknowledgement> last = null;
-            for (int sent = 0; sent < records; sent += BATCH_SIZE) {
-                List<byte[]> batch = Collections.nCopies(Math.min(BATCH_SIZE, records - sent), payload);
-                last = client.broadcastAsync("bulk", batch);
-            }
-            last.join();
+            broadcast(client, records, payloadBytes);
         }
+    }
+
+    static void broadcast(RumorClient client, int records, int payloadBytes) {
+        byte[] payload = new byte[payloadBytes];
+        CompletableFuture<Acknowledgement> last = null;
+        for (int sent = 0; sent < records; sent += BATCH_SIZE) {
+            List<byte[]> batch = Collections.nCopies(Math.min(BATCH_SIZE, records - sent), payload);
+            last = client.broadcastAsync("bulk", batch);
+        }
+        last.join();
     }
 }

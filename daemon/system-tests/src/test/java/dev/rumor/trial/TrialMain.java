@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             PowerLossTrial.class,
             BitFlipTrial.class,
             CatchUpTrial.class,
+            FloodTrial.class,
             ThroughputTrial.class,
             PeersTrial.class,
             ConsulTrial.class,
