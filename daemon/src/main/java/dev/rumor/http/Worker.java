@@ -13,11 +13,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum Worker {
     SCRAPES,
+    REQUESTS,
     RESPONSES,
     FILTERS,
     STREAMS;
 
-    /// The event loop encodes data up to this size itself, which takes less than a millisecond.
+    /// The event loop encodes or parses data up to this size itself, which takes less than a millisecond.
     public static final int MAX_LOOP_BYTES = 32 << 10;
 
     private static final int IDLE_SECONDS = 60;

@@ -130,6 +130,11 @@ public interface Session {
     /// Broadcasts all records or none.
     CompletableFuture<Acknowledgement> broadcast(EncodedBroadcast records, Wait wait);
 
+    /// Broadcasts all records or none.
+    ///
+    /// @param batch 1 to [dev.rumor.client.RumorClient#MAX_RECORDS] records
+    CompletableFuture<Acknowledgement> broadcast(List<NewRecord> batch, Wait wait);
+
     /// @param follows whether to continue with new records. If there are none for two seconds, a batch contains
     ///     only the cursor
     default CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
@@ -146,6 +151,10 @@ public interface Session {
     /// Broadcasts a record, and waits for the consumers that this node knows. After a failure, the record is not
     /// stored, unless the code is [dev.rumor.client.ErrorCode#OUTCOME_UNKNOWN].
     CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within);
+
+    /// Waits for all records of a batch, see [#broadcast(List, Wait)]. The result has the id of the first record, and
+    /// the worst result of each consumer. It has replies only if the batch has one record.
+    CompletableFuture<Handling> broadcastHandled(List<NewRecord> batch, Duration within);
 
     Consumers consumers();
 

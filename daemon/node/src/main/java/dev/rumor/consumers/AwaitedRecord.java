@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A broadcast. A member delays its answer until its consumers have acknowledged the record, so one question is usually
-/// enough.
+/// A broadcast, or the records of a batch that have one topic. A member delays its answer until its consumers have
+/// acknowledged them, so one question is usually enough.
 public record AwaitedRecord(ConsumerCodec.Subject subject, long recordMillis) implements Awaited<ConsumerEntry> {
 
     @Override

@@ -2,8 +2,8 @@ package dev.rumor.consumers;
 
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.SentRecord;
 import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec;
@@ -11,7 +11,7 @@ import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
 import dev.rumor.wire.questions.ConsumerCodec.Listing;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
-import dev.rumor.wire.records.StoredRecord;
+import dev.rumor.wire.records.RecordScanner;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +111,8 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
             reply.accept(ConsumerCodec.encodeResults(results, entriesHash.getAsLong()));
             return;
         }
-        context.subscriptions().find(subject.origin(), subject.number()).thenAccept(found -> {
-            boolean isSame = found.map(record -> isSame(record, subject)).orElseGet(() -> isTrimmed(subject));
+        context.subscriptions().findRun(subject.origin(), subject.numbers().getFirst()).thenAccept(found -> {
+            boolean isSame = found.map(run -> isSame(run, subject)).orElseGet(() -> isTrimmed(subject));
             reply.accept(ConsumerCodec.encodeResults(
                     isSame
                             ? results
@@ -123,13 +123,21 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
         });
     }
 
-    private static boolean isSame(StoredRecord record, Subject subject) {
-        return record.topic().equals(subject.topic()) && SentRecord.checksum(record.payload()) == subject.checksum();
+    private static boolean isSame(Run run, Subject subject) {
+        RecordScanner record = new RecordScanner(run);
+        int checksum = 0;
+        for (long number : subject.numbers()) {
+            if (!record.moveAfter(number - 1) || record.number() != number || !record.topic().equals(subject.topic())) {
+                return false;
+            }
+            checksum = Subject.checksum(checksum, record.payload());
+        }
+        return checksum == subject.checksum();
     }
 
     private boolean isTrimmed(Subject subject) {
-        return context.subscriptions().logs().availableAfter(subject.origin(), subject.number() - 1)
-                >= subject.number();
+        long last = subject.numbers().getLast();
+        return context.subscriptions().logs().availableAfter(subject.origin(), last - 1) >= last;
     }
 
     private static Result ofOtherRecord(Result result) {

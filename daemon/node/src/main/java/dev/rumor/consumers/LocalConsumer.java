@@ -568,20 +568,23 @@ final class LocalConsumer implements ConsumerFeed.Listener {
         return reason.isEmpty() ? state : state + ": " + reason;
     }
 
-    Result result(Subject record) {
-        if (progress.beganAfter(record.origin(), record.number())) {
+    /// The result of the first record that it has not handled.
+    Result result(Subject records) {
+        Origin origin = records.origin();
+        long last = records.numbers().getLast();
+        if (progress.beganAfter(origin, last)) {
             return new Result(entry.id(), State.UNKNOWN, "unknown: it began after the record", "", true);
         }
-        return progress.result(record.origin(), record.number())
-                .map(known -> new Result(
-                        entry.id(),
-                        known.state(),
-                        describe(known),
-                        known.state() == State.HANDLED && record.withReplies()
-                                ? replies.find(record.origin(), record.number())
-                                : "",
-                        false))
-                .orElseGet(this::unacknowledged);
+        for (long number : records.numbers()) {
+            SavedProgress.Unhandled known = progress.result(origin, number).orElse(null);
+            if (known == null) {
+                return unacknowledged();
+            } else if (known.state() != State.HANDLED) {
+                return Result.of(entry.id(), known.state(), describe(known));
+            }
+        }
+        String reply = records.withReplies() ? replies.find(origin, last) : "";
+        return new Result(entry.id(), State.HANDLED, State.HANDLED.label(), reply, false);
     }
 
     private static String describe(SavedProgress.Unhandled result) {

@@ -8,8 +8,10 @@ import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// The members at one moment, by name.
 public record MemberList(SortedMap<String, MemberStatus> byName) {
@@ -67,13 +69,21 @@ public record MemberList(SortedMap<String, MemberStatus> byName) {
 
     /// @throws NodeException if a member would not answer questions about consumers
     public MemberList requireRelease06() {
-        List<String> older =
-                byName.keySet().stream().filter(this::isBeforeRelease06).toList();
+        return refuseOlder(this::isBeforeRelease06, "asking the members about consumers needs release 0.6");
+    }
+
+    /// @throws NodeException if a member has an earlier release
+    public void requireRelease07(String feature) {
+        refuseOlder(host -> !hasRelease07(Objects.requireNonNull(byName.get(host))), feature + " needs release 0.7");
+    }
+
+    private MemberList refuseOlder(Predicate<String> isOlder, String problem) {
+        List<String> older = byName.keySet().stream().filter(isOlder).toList();
         if (!older.isEmpty()) {
             throw new NodeException(
                     ErrorCode.NEEDS_UPGRADE,
-                    "asking the members about consumers needs release 0.6 on all of them: upgrade "
-                            + ReaderText.abridge(older) + ", or evict members that will not return");
+                    problem + " on all of them: upgrade " + ReaderText.abridge(older)
+                            + ", or evict members that will not return");
         }
         return this;
     }

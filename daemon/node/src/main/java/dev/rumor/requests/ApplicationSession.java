@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.Batches;
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
+import dev.rumor.api.NewRecord;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.WriteNote;
@@ -144,7 +145,7 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         inWindow(
                 payload.length,
                 Wait.local(),
-                () -> answer.run(same -> records.broadcast(topic, payload, Wait.local(), answer)));
+                () -> answer.run(same -> records.broadcast(List.of(new NewRecord(topic, payload)), Wait.local(), answer)));
         return id;
     }
 

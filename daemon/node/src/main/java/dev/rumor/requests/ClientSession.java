@@ -8,6 +8,7 @@ import dev.rumor.api.History;
 import dev.rumor.api.JobWatch;
 import dev.rumor.api.Jobs;
 import dev.rumor.api.KeyView;
+import dev.rumor.api.NewRecord;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Schemas;
@@ -215,7 +216,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
-        return start(answer -> records.broadcast(topic, payload, wait, answer));
+        return broadcast(List.of(new NewRecord(topic, payload)), wait);
+    }
+
+    @Override
+    public CompletableFuture<Acknowledgement> broadcast(List<NewRecord> batch, Wait wait) {
+        return start(answer -> records.broadcast(batch, wait, answer));
     }
 
     @Override
@@ -236,7 +242,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
-        return new ConsumerRequests(this).broadcast(topic, payload, within);
+        return broadcastHandled(List.of(new NewRecord(topic, payload)), within);
+    }
+
+    @Override
+    public CompletableFuture<Handling> broadcastHandled(List<NewRecord> batch, Duration within) {
+        return new ConsumerRequests(this).broadcast(batch, within);
     }
 
     @Override

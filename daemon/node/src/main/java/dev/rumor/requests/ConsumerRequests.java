@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.Consumers;
+import dev.rumor.api.NewRecord;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Attempt;
@@ -19,9 +20,11 @@ import dev.rumor.client.SentRecord;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.AwaitedRecord;
+import dev.rumor.consumers.BatchResults;
 import dev.rumor.consumers.ClusterConsumers;
 import dev.rumor.consumers.ConsumerClient;
 import dev.rumor.consumers.LocalConsumers;
+import dev.rumor.consumers.MemberList;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.protocol.log.Run;
@@ -34,14 +37,20 @@ import dev.rumor.wire.entries.ConsumerEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Subject;
 import dev.rumor.wire.records.RecordCodec;
 import dev.rumor.wire.records.StoredRecord;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// The requests of one client about consumers.
@@ -148,24 +157,66 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         return System.nanoTime() + Checks.parse(() -> Wait.all(within)).within().toNanos();
     }
 
-    CompletableFuture<Handling> broadcast(String topic, byte[] payload, Duration within) {
+    /// The records of a batch that have one topic.
+    private record Part(String topic, List<Integer> indexes, int checksum) {
+
+        Subject subject(RecordId first, boolean withReplies) {
+            List<Long> numbers = indexes.stream().map(k -> first.number() + k).toList();
+            return new Subject(Checks.origin(first), numbers, topic, checksum, withReplies);
+        }
+    }
+
+    CompletableFuture<Handling> broadcast(List<NewRecord> batch, Duration within) {
         return session.start(answer -> {
-            Checks.allow(rights().denial(Rights.Action.WRITE, topic));
+            Run.Draft draft = session.records.draft(batch);
             long deadline = deadline(within);
-            Run.Draft draft = new Run.Draft(List.of(Checks.encode(topic, payload, session.parts.maxPayload())));
-            int checksum = SentRecord.checksum(payload);
-            session.parts.consumers().admit(answer, true);
+            List<Part> parts = byTopic(batch);
+            parts.forEach(_ -> session.parts.consumers().admit(answer, true));
             whenConsumersAreKnown(answer, () -> {
-                cluster().members().requireRelease06();
-                Callback<Acknowledgement> stored = answer.then(result -> collect(
-                        new SentRecord(result.first(), topic, checksum),
-                        Long.MAX_VALUE,
-                        true,
-                        OptionalLong.of(deadline),
-                        answer));
+                MemberList members = cluster().members().requireRelease06();
+                if (parts.size() < draft.count()) {
+                    members.requireRelease07("asking the members about a batch");
+                }
+                Callback<Acknowledgement> stored = answer.then(result -> awaitAll(result, parts, deadline, answer));
                 answer.onCancel(session.parts.handler().broadcast(draft, Wait.local(), stored)::cancel);
             });
         });
+    }
+
+    private static List<Part> byTopic(List<NewRecord> batch) {
+        Map<String, List<Integer>> indexes = IntStream.range(0, batch.size())
+                .boxed()
+                .collect(Collectors.groupingBy(k -> batch.get(k).topic()));
+        if (indexes.size() > BatchResults.MAX_TOPICS) {
+            throw new NodeException(
+                    ErrorCode.TOO_LARGE,
+                    "the batch has " + indexes.size() + " topics, and the limit for a wait for consumers is "
+                            + BatchResults.MAX_TOPICS);
+        }
+        List<Part> parts = new ArrayList<>();
+        indexes.forEach((topic, all) -> {
+            int checksum = 0;
+            for (int k : all) {
+                checksum = Subject.checksum(checksum, ByteBuffer.wrap(batch.get(k).payload()));
+            }
+            parts.add(new Part(topic, all, checksum));
+        });
+        return parts;
+    }
+
+    private void awaitAll(Acknowledgement stored, List<Part> parts, long deadline, Answer<Handling> answer) {
+        SortedMap<String, List<ConsumerResult>> results = new TreeMap<>();
+        List<Runnable> stops = new ArrayList<>();
+        answer.onCancel(() -> stops.forEach(Runnable::run));
+        for (Part part : parts) {
+            Subject subject = part.subject(stored.first(), stored.count() == 1 && rights().mayRead(part.topic()));
+            stops.add(cluster().await(new AwaitedRecord(subject, Long.MAX_VALUE), deadline, ofTopic -> {
+                results.put(part.topic(), ofTopic);
+                if (results.size() == parts.size()) {
+                    answer.succeeded(new Handling(stored.first(), BatchResults.combine(results)));
+                }
+            }));
+        }
     }
 
     /// @param isVerified whether the node knows that the record has this topic
@@ -175,7 +226,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         RecordId id = sent.id();
         var subject = new Subject(
                 Checks.origin(id),
-                id.number(),
+                List.of(id.number()),
                 sent.topic(),
                 sent.checksum(),
                 isVerified && rights().mayRead(sent.topic()));

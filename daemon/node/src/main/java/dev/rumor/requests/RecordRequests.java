@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.NewRecord;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.Acknowledgement;
@@ -18,7 +19,10 @@ import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.wire.clients.ClientCodec;
 import dev.rumor.wire.records.StoredRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -29,9 +33,34 @@ import org.jspecify.annotations.Nullable;
 /// The requests of one client for records.
 record RecordRequests(NodeRequests parts, Principal client) {
 
-    void broadcast(String topic, byte[] payload, Wait wait, Answer<Acknowledgement> answer) {
-        Checks.allow(client.rights().denial(Rights.Action.WRITE, topic));
-        submit(new Run.Draft(List.of(Checks.encode(topic, payload, parts.maxPayload()))), wait, null, answer);
+    void broadcast(List<NewRecord> batch, Wait wait, Answer<Acknowledgement> answer) {
+        submit(draft(batch), wait, null, answer);
+    }
+
+    /// Checks and encodes the records. A draft becomes part of one run, so the logs store all of it or nothing, and it
+    /// must fit into one frame.
+    Run.Draft draft(List<NewRecord> batch) {
+        List<byte[]> encoded = new ArrayList<>(batch.size());
+        long bytes = 0;
+        for (NewRecord each : batch) {
+            try {
+                Checks.allow(client.rights().denial(Rights.Action.WRITE, each.topic()));
+                encoded.add(Checks.encode(each.topic(), each.payload(), parts.maxPayload()));
+            } catch (NodeException refusal) {
+                int index = encoded.size();
+                throw batch.size() == 1
+                        ? refusal
+                        : new NodeException(refusal.code(), NewRecord.at(index) + refusal.getMessage(), index);
+            }
+            bytes += each.topic().getBytes(StandardCharsets.UTF_8).length + each.payload().length;
+        }
+        if (batch.size() > 1 && bytes > ClientCodec.MAX_BROADCAST_BYTES) {
+            throw new NodeException(
+                    ErrorCode.TOO_LARGE,
+                    "the topics and payloads of the batch have " + bytes + " bytes, and the limit is "
+                            + ClientCodec.MAX_BROADCAST_BYTES);
+        }
+        return new Run.Draft(encoded);
     }
 
     void broadcast(EncodedBroadcast encoded, Wait wait, Answer<Acknowledgement> answer) {

@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.NewRecord;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
@@ -9,10 +10,14 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.Worker;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 final class BroadcastEndpoint {
@@ -34,29 +39,51 @@ final class BroadcastEndpoint {
 
     /// The body is the payload. Its content type is ignored.
     ApiResponse broadcast(ApiRequest request) {
-        String topic = request.parameter("topic").orElse("");
-        String wait = request.parameter("wait").orElse("local");
-        if (!WAIT.matcher(wait).matches()) {
+        NewRecord record = new NewRecord(request.parameter("topic").orElse(""), request.body());
+        return sender(request, (json, _) -> json).apply(List.of(record));
+    }
+
+    /// The body is a JSON array of records.
+    ApiResponse broadcastBatch(ApiRequest request) {
+        Function<List<NewRecord>, ApiResponse> sender = sender(request, (json, count) -> json.put("count", count));
+        byte[] body = request.body();
+        return body.length <= Worker.MAX_LOOP_BYTES
+                ? sender.apply(BatchJson.parse(body))
+                : ApiResponse.after(Worker.REQUESTS.run(() -> BatchJson.parse(body)), sender);
+    }
+
+    /// Checks the request, and returns the function that broadcasts its records.
+    ///
+    /// @param complete gets the JSON of the result and the number of records
+    private Function<List<NewRecord>, ApiResponse> sender(
+            ApiRequest request, BiFunction<JsonObject, Integer, JsonObject> complete) {
+        String text = request.parameter("wait").orElse("local");
+        if (!WAIT.matcher(text).matches()) {
             throw HttpError.invalid(
-                    "'" + wait + "' is not valid: use local, majority, all, handled or a number of members");
+                    "'" + text + "' is not valid: use local, majority, all, handled or a number of members");
+        } else if (!waitsForConsumers(request)) {
+            Wait wait = parseWait(request);
+            checkWritable();
+            return batch -> ApiResponse.after(sessions.of(request).broadcast(batch, wait), result -> {
+                JsonObject json = JsonFormat.acknowledgement(result, 0, !wait.isLocal());
+                return response(result.reached(), result.first(), complete.apply(json, result.count()));
+            });
         }
-        return waitsForConsumers(request)
-                ? broadcastHandled(request, topic)
-                : broadcast(request, topic, request.body(), parseWait(request));
+        Duration within = HttpError.parse(
+                () -> request.parameter("within").map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
+        checkWritable();
+        return batch -> {
+            int count = batch.size(); // the wait must not keep the payloads in memory
+            return ApiResponse.after(
+                    sessions.of(request).broadcastHandled(batch, within),
+                    handling -> ConsumerEndpoint.encode(
+                            handling,
+                            json -> response(handling.isHandled(), handling.id(), complete.apply(json, count))));
+        };
     }
 
     private static boolean waitsForConsumers(ApiRequest request) {
         return request.parameter("wait").equals(Optional.of("handled"));
-    }
-
-    private ApiResponse broadcastHandled(ApiRequest request, String topic) {
-        Duration within = HttpError.parse(
-                () -> request.parameter("within").map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
-        checkWritable();
-        return ApiResponse.after(
-                sessions.of(request).broadcastHandled(topic, request.body(), within),
-                handling ->
-                        ConsumerEndpoint.encode(handling, json -> response(handling.isHandled(), handling.id(), json)));
     }
 
     ApiResponse broadcastVersion(ApiRequest request) {
@@ -64,7 +91,8 @@ final class BroadcastEndpoint {
         if (!version.matches("[0-9]{1,18}")) {
             throw HttpError.invalid("the body must be a version: a number of 1 to 18 digits");
         }
-        return broadcast(request, VERSION_TOPIC, version.getBytes(StandardCharsets.US_ASCII), Wait.local());
+        NewRecord record = new NewRecord(VERSION_TOPIC, version.getBytes(StandardCharsets.US_ASCII));
+        return sender(request, (json, _) -> json).apply(List.of(record));
     }
 
     /// The parameters `wait` and `within`.
@@ -91,14 +119,6 @@ final class BroadcastEndpoint {
         if (readOnly) {
             throw new HttpError(ErrorCode.DENIED, "this node refuses broadcasts over HTTP (--http-read-only)");
         }
-    }
-
-    private ApiResponse broadcast(ApiRequest request, String topic, byte[] payload, Wait wait) {
-        checkWritable();
-        return ApiResponse.after(
-                sessions.of(request).broadcast(topic, payload, wait),
-                result -> response(
-                        result.reached(), result.first(), JsonFormat.acknowledgement(result, 0, !wait.isLocal())));
     }
 
     /// Returns 201 if the wait has succeeded, otherwise 202. This node has stored the record in both cases.

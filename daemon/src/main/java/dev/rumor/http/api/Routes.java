@@ -17,6 +17,8 @@ public final class Routes {
     /// The plan of a deployment also contains the unchanged values, so it can be far larger than a record.
     private static final int DEPLOYMENT_BYTES = 4 << 20;
 
+    private static final int BATCH_BYTES = 4 << 20;
+
     private Routes() {}
 
     /// @param isReadOnly see [HttpSettings#READ_ONLY]
@@ -92,6 +94,8 @@ public final class Routes {
         HealthEndpoint health = new HealthEndpoint(sessions, daemonMetrics, options.isJoining());
         MetricsEndpoint metrics = new MetricsEndpoint(daemonMetrics);
         StaticPages pages = new StaticPages();
+        // The largest payload must fit in Base64.
+        int maxBatch = Math.max(BATCH_BYTES, node.maxPayload() / 2 * 3);
         String[] setParameters = {"ttl", "flags", "while_up", "wait", "within", "message", "author"};
         List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
@@ -100,6 +104,7 @@ public final class Routes {
         List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
+                Route.write("POST", "/v1/broadcasts", maxBatch, broadcast::broadcastBatch, "wait", "within"),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
                 Route.get("/v1/keys", keyList::list, "prefix", "stable", "suffixes"),
                 Route.get("/v1/keys/**", keys::get, "after", "history", "stable"),

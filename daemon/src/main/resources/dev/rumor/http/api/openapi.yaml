@@ -83,6 +83,58 @@ paths:
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/broadcasts:
+    post:
+      operationId: broadcastBatch
+      tags: [records]
+      summary: Broadcast a batch of records.
+      description: |
+        Each member stores all records of the batch or none, also if it crashes. They keep their order, and no other
+        record of this node comes between them. If one record is invalid, too large or denied, the node stores none,
+        and the error names its index. The first record has index 0.
+
+        The body has at most 4 MiB, or one and a half times `limits.max_payload` if that is more. Each payload has at
+        most `limits.max_payload` bytes. The topics and payloads of several records have at most 8 MiB together.
+      parameters:
+        - name: wait
+          in: query
+          description: |
+            As for `POST /v1/broadcast`, for all records. With `handled`, the batch has at most 64 different topics.
+            If a topic occurs twice, `handled` also needs release 0.7 on all members.
+          schema: { type: string, pattern: "^(local|majority|all|handled|[0-9]{1,5})$", default: local }
+        - { $ref: "#/components/parameters/within" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: array
+              minItems: 1
+              maxItems: 4096
+              items: { $ref: "#/components/schemas/NewRecord" }
+      responses:
+        "201":
+          description: |
+            This node and the requested number of members have stored the batch. With `wait=handled`, each topic has a
+            consumer, and each one has handled all its records.
+          headers:
+            Location: { $ref: "#/components/headers/Location" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BatchResult" }
+        "202":
+          description: This node has stored the batch, so do not broadcast it again. But the wait has not succeeded.
+          headers:
+            Location: { $ref: "#/components/headers/Location" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BatchResult" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/keys:
     get:
       operationId: keys
@@ -2554,24 +2606,57 @@ components:
         handled_hosts: { type: integer, description: The hosts on which each consumer has handled it. }
         consumers:
           type: array
-          items:
-            type: object
-            required: [host, name, state, description]
-            properties:
-              host:
-                description: >-
-                  Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
-                  this node's list of consumers.
-                anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
-              name: { type: string }
-              state:
-                type: string
-                description: >-
-                  handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
-                  states.
-              description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
-              reply: { type: string, description: Only for a client that may read the topic. }
-            additionalProperties: false
+          items: { $ref: "#/components/schemas/ConsumerResult" }
+      additionalProperties: false
+    ConsumerResult:
+      type: object
+      required: [host, name, state, description]
+      properties:
+        host:
+          description: >-
+            Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
+            this node's list of consumers, or that a topic of a batch has no consumer.
+          anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
+        name: { type: string }
+        state:
+          type: string
+          description: >-
+            handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
+            states.
+        description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
+        reply: { type: string, description: Only for a client that may read the topic. }
+      additionalProperties: false
+    NewRecord:
+      description: A record of a batch. It has either `payload` or `payload_base64`. A field with null counts as absent.
+      type: object
+      properties:
+        topic: { type: string, description: At most 255 bytes of UTF-8. The default is the empty topic. }
+        payload: { type: string, description: "Text, which the node stores as UTF-8." }
+        payload_base64: { type: string, description: "Any bytes in Base64 (RFC 4648, section 4), without line breaks." }
+      additionalProperties: false
+    BatchResult:
+      description: |
+        `reached` and `missing` are present after a wait for members. `handled`, `hosts`, `handled_hosts` and
+        `consumers` are present with `wait=handled`.
+      type: object
+      required: [id, count]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        count:
+          description: The number of records. `id` is the first one, and the others have the following numbers.
+          type: integer
+        reached: { type: boolean, description: Whether all requested members have stored the batch. }
+        missing:
+          description: The active members that are not known to have stored the batch.
+          type: array
+          items: { $ref: "#/components/schemas/Name" }
+        handled: { type: boolean, description: "Each topic has a consumer, and each one has handled all its records." }
+        hosts: { type: integer, description: The hosts that have a consumer of a record. }
+        handled_hosts: { type: integer, description: The hosts on which each consumer has handled all its records. }
+        consumers:
+          description: The worst result of each consumer. It has a reply only if the batch has one record.
+          type: array
+          items: { $ref: "#/components/schemas/ConsumerResult" }
       additionalProperties: false
     BroadcastResult:
       description: The second form applies to `wait=handled`.

@@ -134,6 +134,19 @@ class HttpSecurityIT {
     }
 
     @Test
+    void oneDeniedTopicRefusesAWholeBatch() throws Exception {
+        start("write orders.*", false);
+        String batch = "[{'topic':'orders.new','payload':'1'},{'topic':'wages','payload':'2'}]".replace('\'', '"');
+        for (String query : List.of("", "?wait=handled")) {
+            HttpResponse<String> refused = send(billing, "POST /v1/broadcasts" + query + " " + batch);
+            assertThat(refused.statusCode()).isEqualTo(403);
+            assertThat(refused.body()).contains("the record at index 1: permission denied");
+        }
+        assertThat(send(admin, "GET /v1/records").body()).isEmpty();
+        expect(201, billing, "POST /v1/broadcasts " + batch.replace("wages", "orders.old"));
+    }
+
+    @Test
     void aClientUsesOnlyItsTopics() throws Exception {
         start("write orders.* read orders.*", false);
         String hidden = send(admin, "POST /v1/broadcast?topic=wages hidden")

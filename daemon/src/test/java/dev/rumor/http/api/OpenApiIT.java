@@ -57,6 +57,7 @@ class OpenApiIT {
         checkServices(node);
         checkRollouts(node);
         Rumor withLargeValues = nodes.start("n3").ready().join();
+        checkBatches(withLargeValues);
         checkDeployments(withLargeValues);
         checkSchemas(withLargeValues);
         checkUsage(node);
@@ -85,6 +86,14 @@ class OpenApiIT {
                 .build();
         assertThat(http.send(binary).statusCode()).isEqualTo(201);
         return HttpTestClient.json(created).get("id").asString();
+    }
+
+    private void checkBatches(Rumor node) {
+        String path = "/v1/broadcasts";
+        String batch = "[{'topic':'a','payload':'1'},{'payload_base64':'AAE='}]".replace('\'', '"');
+        Map.of("", 201, "?wait=all", 201, "?wait=handled", 202, "?wait=nobody", 400)
+                .forEach((query, status) -> assertThat(send(node, "POST", path, path + query, batch).statusCode())
+                        .isEqualTo(status));
     }
 
     private void checkReads(Rumor node, String id) throws Exception {

@@ -1,10 +1,12 @@
 package dev.rumor.wire.questions;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.proto.client.v2.ConsumersReply;
 import dev.rumor.proto.peer.v2.ConsumersQuery;
@@ -16,9 +18,12 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.records.OriginCodec;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /// Converts the questions about consumers in questions.proto, and their answers. Invalid content has an empty result.
@@ -39,8 +44,18 @@ public final class ConsumerCodec {
             .with(ConsumersReply.getDescriptor(), ConsumersReply.CONSUMERS_FIELD_NUMBER, MAX_CONSUMERS)
             .with(ConsumersReply.Status.getDescriptor(), ConsumersReply.Status.TOPICS_FIELD_NUMBER, 1);
 
-    /// A broadcast, and whether the client may see the replies to it.
-    public record Subject(Origin origin, long number, String topic, int checksum, boolean withReplies) {}
+    /// Records of one run and one topic, and whether the client may see the replies to them.
+    ///
+    /// @param numbers at least one, ascending
+    public record Subject(Origin origin, List<Long> numbers, String topic, int checksum, boolean withReplies) {
+
+        /// Adds the next payload to a checksum, which begins with 0. See `HandlingQuery` in questions.proto.
+        public static int checksum(int before, ByteBuffer payload) {
+            CRC32C sum = new CRC32C();
+            sum.update(payload);
+            return 31 * before + (int) sum.getValue();
+        }
+    }
 
     public record Inquiry(Subject subject, List<String> hosts, int holdMillis) {}
 
@@ -84,9 +99,16 @@ public final class ConsumerCodec {
 
     public static byte[] encode(Inquiry inquiry) {
         Subject subject = inquiry.subject();
-        return HandlingQuery.newBuilder()
-                .setOrigin(subject.origin().toString())
-                .setNumber(subject.number())
+        long first = subject.numbers().getFirst();
+        HandlingQuery.Builder query = HandlingQuery.newBuilder();
+        if (subject.numbers().size() == 1) {
+            query.setNumber(first);
+        } else {
+            BitSet offsets = new BitSet();
+            subject.numbers().forEach(each -> offsets.set(Math.toIntExact(each - first)));
+            query.setBatchStart(first).setBatchOffsets(ByteString.copyFrom(offsets.toByteArray()));
+        }
+        return query.setOrigin(subject.origin().toString())
                 .setTopic(subject.topic())
                 .setChecksum(subject.checksum())
                 .setWithReplies(subject.withReplies())
@@ -98,15 +120,28 @@ public final class ConsumerCodec {
 
     public static Optional<Inquiry> decodeInquiry(byte[] content) {
         return ContentParser.parse(content, LIMITS, HandlingQuery.getDefaultInstance(), query -> {
-            MalformedException.check(query.getNumber() > 0, "the number of a record is positive", query.getNumber());
             Subject subject = new Subject(
                     OriginCodec.decode(query.getOrigin()),
-                    query.getNumber(),
+                    numbers(query),
                     query.getTopic(),
                     query.getChecksum(),
                     query.getWithReplies());
             return new Inquiry(subject, List.copyOf(query.getHostsList()), query.getHoldMs());
         });
+    }
+
+    private static List<Long> numbers(HandlingQuery query) throws MalformedException {
+        ByteString bits = query.getBatchOffsets();
+        long first = bits.isEmpty() ? query.getNumber() : query.getBatchStart();
+        MalformedException.check(first > 0, "the number of a record is positive", first);
+        if (bits.isEmpty()) {
+            return List.of(first);
+        }
+        MalformedException.check(
+                bits.size() <= RumorClient.MAX_RECORDS / Byte.SIZE && (bits.byteAt(0) & 1) == 1,
+                "the offsets of a batch begin with 0, and are below " + RumorClient.MAX_RECORDS,
+                bits.size());
+        return BitSet.valueOf(bits.toByteArray()).stream().mapToObj(k -> first + k).toList();
     }
 
     public static byte[] encodeResults(List<Result> results, long entriesHash) {
