@@ -111,23 +111,27 @@ final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, Cons
             reply.accept(ConsumerCodec.encodeResults(results, entriesHash.getAsLong()));
             return;
         }
-        context.subscriptions().findRun(subject.origin(), subject.numbers().getFirst()).thenAccept(found -> {
-            boolean isSame = found.map(run -> isSame(run, subject)).orElseGet(() -> isTrimmed(subject));
-            reply.accept(ConsumerCodec.encodeResults(
-                    isSame
-                            ? results
-                            : results.stream()
-                                    .map(ConsumerAnswers::ofOtherRecord)
-                                    .toList(),
-                    entriesHash.getAsLong()));
-        });
+        context.subscriptions()
+                .findRun(subject.origin(), subject.numbers().getFirst())
+                .thenAccept(found -> {
+                    boolean isSame = found.map(run -> isSame(run, subject)).orElseGet(() -> isTrimmed(subject));
+                    reply.accept(ConsumerCodec.encodeResults(
+                            isSame
+                                    ? results
+                                    : results.stream()
+                                            .map(ConsumerAnswers::ofOtherRecord)
+                                            .toList(),
+                            entriesHash.getAsLong()));
+                });
     }
 
     private static boolean isSame(Run run, Subject subject) {
         RecordScanner record = new RecordScanner(run);
         int checksum = 0;
         for (long number : subject.numbers()) {
-            if (!record.moveAfter(number - 1) || record.number() != number || !record.topic().equals(subject.topic())) {
+            if (!record.moveAfter(number - 1)
+                    || record.number() != number
+                    || !record.topic().equals(subject.topic())) {
                 return false;
             }
             checksum = Subject.checksum(checksum, record.payload());

@@ -145,7 +145,8 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         inWindow(
                 payload.length,
                 Wait.local(),
-                () -> answer.run(same -> records.broadcast(List.of(new NewRecord(topic, payload)), Wait.local(), answer)));
+                () -> answer.run(
+                        same -> records.broadcast(List.of(new NewRecord(topic, payload)), Wait.local(), answer)));
         return id;
     }
 

@@ -197,7 +197,8 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         indexes.forEach((topic, all) -> {
             int checksum = 0;
             for (int k : all) {
-                checksum = Subject.checksum(checksum, ByteBuffer.wrap(batch.get(k).payload()));
+                checksum =
+                        Subject.checksum(checksum, ByteBuffer.wrap(batch.get(k).payload()));
             }
             parts.add(new Part(topic, all, checksum));
         });

@@ -143,7 +143,8 @@ class LocalConsumerTest {
     }
 
     private Result result(RecordId id, byte[] payload) {
-        Subject subject = new Subject(ApiMapper.origin(id), List.of(id.number()), "cache", SentRecord.checksum(payload), true);
+        Subject subject =
+                new Subject(ApiMapper.origin(id), List.of(id.number()), "cache", SentRecord.checksum(payload), true);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         node.host()
                 .loop()

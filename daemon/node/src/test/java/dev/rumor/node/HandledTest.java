@@ -221,8 +221,8 @@ class HandledTest {
     @Test
     void aMemberOfAnEarlierReleaseIsNamedAndLocalConsumersStillWork() throws IOException {
         Rumor node = nodes.start("n1");
-        try (TestNodes older = new TestNodes(
-                        (settings, observer) -> Rumor.start(Config.of(settings), observer, own -> ofRelease("0.5.0", own)));
+        try (TestNodes older = new TestNodes((settings, observer) ->
+                        Rumor.start(Config.of(settings), observer, own -> ofRelease("0.5.0", own)));
                 RecordConsumer purge = node.consume(PURGE)) {
             older.start("old", Map.of("seeds", TestNodes.address(node)));
             await().until(() -> node.members().size() == 2);

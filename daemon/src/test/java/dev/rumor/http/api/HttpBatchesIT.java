@@ -133,7 +133,8 @@ class HttpBatchesIT {
         String wait = "?wait=all&within=1m";
         HttpResponse<String> one = post(node, wait, "[{'topic':'t','payload_base64':'" + encoded + "'}]");
         assertStatus(one, 201, "\"count\":1");
-        JsonNode stored = json(http.get(other, one.headers().firstValue("location").orElseThrow()));
+        JsonNode stored =
+                json(http.get(other, one.headers().firstValue("location").orElseThrow()));
         assertThat(stored.get("payload_base64").asString().equals(encoded)).isTrue();
 
         String record = "{'topic':'" + "t".repeat(255) + "','payload':'" + "x".repeat(2_048 - 255) + "'}";

@@ -92,7 +92,8 @@ class OpenApiIT {
         String path = "/v1/broadcasts";
         String batch = "[{'topic':'a','payload':'1'},{'payload_base64':'AAE='}]".replace('\'', '"');
         Map.of("", 201, "?wait=all", 201, "?wait=handled", 202, "?wait=nobody", 400)
-                .forEach((query, status) -> assertThat(send(node, "POST", path, path + query, batch).statusCode())
+                .forEach((query, status) -> assertThat(
+                                send(node, "POST", path, path + query, batch).statusCode())
                         .isEqualTo(status));
     }
 

@@ -141,7 +141,9 @@ public final class ConsumerCodec {
                 bits.size() <= RumorClient.MAX_RECORDS / Byte.SIZE && (bits.byteAt(0) & 1) == 1,
                 "the offsets of a batch begin with 0, and are below " + RumorClient.MAX_RECORDS,
                 bits.size());
-        return BitSet.valueOf(bits.toByteArray()).stream().mapToObj(k -> first + k).toList();
+        return BitSet.valueOf(bits.toByteArray()).stream()
+                .mapToObj(k -> first + k)
+                .toList();
     }
 
     public static byte[] encodeResults(List<Result> results, long entriesHash) {
