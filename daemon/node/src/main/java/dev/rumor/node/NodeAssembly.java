@@ -136,6 +136,7 @@ final class NodeAssembly {
                 access,
                 security,
                 options.maxPayload(),
+                host.node().settings().retention().maxBytes(),
                 new CommitLag(System::nanoTime),
                 options.keys().history().logsChanges(),
                 log);

@@ -45,6 +45,7 @@ public record NodeRequests(
         Optional<ClusterAccess> access,
         @Nullable NodeSecurity security,
         int maxPayload,
+        long maxLogBytes,
         CommitLag commitLag,
         boolean logsChanges,
         Logger log)

@@ -54,11 +54,13 @@ record RecordRequests(NodeRequests parts, Principal client) {
             }
             bytes += each.topic().getBytes(StandardCharsets.UTF_8).length + each.payload().length;
         }
-        if (batch.size() > 1 && bytes > ClientCodec.MAX_BROADCAST_BYTES) {
+        // The log would delete a batch that exceeds its limit before a reader gets it.
+        long limit = Math.min(ClientCodec.MAX_BROADCAST_BYTES, parts.maxLogBytes());
+        if (batch.size() > 1 && bytes > limit) {
             throw new NodeException(
                     ErrorCode.TOO_LARGE,
-                    "the topics and payloads of the batch have " + bytes + " bytes, and the limit is "
-                            + ClientCodec.MAX_BROADCAST_BYTES);
+                    "the topics and payloads of the batch have " + bytes + " bytes, and the limit is " + limit
+                            + (limit == parts.maxLogBytes() ? " (--retain-hard)" : ""));
         }
         return new Run.Draft(encoded);
     }

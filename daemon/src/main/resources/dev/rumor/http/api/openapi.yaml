@@ -94,7 +94,8 @@ paths:
         and the error names its index. The first record has index 0.
 
         The body has at most 4 MiB, or one and a half times `limits.max_payload` if that is more. Each payload has at
-        most `limits.max_payload` bytes. The topics and payloads of several records have at most 8 MiB together.
+        most `limits.max_payload` bytes. The topics and payloads of several records have at most 8 MiB together,
+        or `--retain-hard` if that is less.
       parameters:
         - name: wait
           in: query

@@ -123,6 +123,16 @@ class HttpBatchesIT {
     }
 
     @Test
+    void aBatchThatExceedsTheLogIsRefused() throws Exception {
+        Rumor node = nodes.start("n1", Map.of("retain-bytes", "1MiB", "retain-hard", "2MiB"));
+        String record = "{'payload':'" + "x".repeat(1 << 20) + "'}";
+        assertStatus(
+                post(node, "", "[" + record + "," + record + ",{'payload':'x'}]"),
+                413,
+                "2097153 bytes, and the limit is 2097152 (--retain-hard)");
+    }
+
+    @Test
     void theLargestBatchesReachAnotherMember(@TempDir Path directory) throws Exception {
         Rumor node = nodes.startDurable("n1", directory, "max-payload", "8MiB");
         Rumor other = nodes.start("n2", node);
