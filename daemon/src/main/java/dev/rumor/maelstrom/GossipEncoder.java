@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 final class GossipEncoder {
 
     static final String TYPE = "gossip";
+    static final String OVERLOADS = "overloads";
 
     private GossipEncoder() {}
 
     /// @param parts results of [#part]
-    static JsonValue body(Stream<JsonValue> parts) {
-        return new JsonValue.Raw(new JsonValue.Fields()
-                .put("type", TYPE)
-                .put("parts", JsonValue.of(parts))
-                .write());
+    /// @param overloads how often the sender was overloaded
+    static JsonValue body(Stream<JsonValue> parts, long overloads) {
+        JsonValue.Fields body = new JsonValue.Fields().put("type", TYPE).put("parts", JsonValue.of(parts));
+        return new JsonValue.Raw((overloads == 0 ? body : body.put(OVERLOADS, overloads)).write());
     }
 
     /// @param encodedRuns a cache, so that a run is encoded only once for all peers

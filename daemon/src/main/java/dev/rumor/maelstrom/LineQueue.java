@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -18,14 +19,20 @@ final class LineQueue {
 
     static final int MAX_LINE_BYTES = 16 << 20;
 
-    private static final int MAX_QUEUED_LINES = 64;
+    /// The time of a line shows its delay only if the reader did not wait for room. So the queue takes the lines of
+    /// several seconds.
+    static final int MAX_QUEUED_LINES = 1024;
+
+    private static final int MAX_QUEUED_CHARS = 2 * MAX_LINE_BYTES;
     private static final int CHUNK_BYTES = 1 << 16;
 
     private final InputStream in;
     private final Consumer<String> log;
 
     /// An empty element marks the end of the input.
-    private final BlockingQueue<Optional<Line>> queue = new ArrayBlockingQueue<>(MAX_QUEUED_LINES);
+    private final BlockingQueue<Optional<Line>> queue = new LinkedBlockingQueue<>();
+
+    private final Semaphore room = new Semaphore(MAX_QUEUED_CHARS);
 
     private boolean ended;
 
@@ -45,7 +52,15 @@ final class LineQueue {
     Line poll(long timeout, TimeUnit unit) throws InterruptedException {
         Optional<Line> next = queue.poll(timeout, unit);
         ended = next != null && next.isEmpty();
-        return next == null ? null : next.orElse(null);
+        if (next == null || ended) {
+            return null;
+        }
+        room.release(cost(next.get().text()));
+        return next.get();
+    }
+
+    private static int cost(String text) {
+        return Math.max(text.length(), MAX_QUEUED_CHARS / MAX_QUEUED_LINES);
     }
 
     private void read() {
@@ -63,7 +78,7 @@ final class LineQueue {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        queue.offer(Optional.empty());
+        queue.add(Optional.empty());
     }
 
     private void split(byte[] chunk, int length, ByteArrayOutputStream line) throws InterruptedException {
@@ -88,7 +103,9 @@ final class LineQueue {
 
     private void endLine(ByteArrayOutputStream line) throws InterruptedException {
         if (line.size() <= MAX_LINE_BYTES) {
-            queue.put(Optional.of(new Line(line.toString(StandardCharsets.UTF_8), System.nanoTime())));
+            String text = line.toString(StandardCharsets.UTF_8);
+            room.acquire(cost(text));
+            queue.add(Optional.of(new Line(text, System.nanoTime())));
         } else {
             log.accept("ignored a line that is longer than " + MAX_LINE_BYTES + " bytes");
         }

@@ -43,6 +43,22 @@ public final class MaelstromHost {
         }
     }
 
+    /// How long a line has waited for this host, in nanoseconds.
+    ///
+    /// @param queued since the process has read it
+    /// @param longest since Maelstrom has sent it, at most; this includes pauses of the process
+    record Delay(long queued, long longest) {}
+
+    /// A host is overloaded if gossip waits longer. All its messages then contain the number of its overloads.
+    private static final long OVERLOAD_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// Delays within this time count as one overload, so that the hub changes rarely if all members are slow.
+    private static final long OVERLOAD_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /// A host that cannot keep up drops the gossip that has waited longer, so that the requests behind it get their
+    /// replies. The protocol repairs the loss.
+    private static final long MAX_GOSSIP_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+
     /// The log can be small, because it serves only peers that lack records. Reads use [WorkloadState]. The
     /// oldest records are removed without receipts, which would need additional messages.
     private static final Settings.Retention RETENTION =
@@ -64,6 +80,8 @@ public final class MaelstromHost {
     private String name = "";
     private ProtocolNode node;
     private long now;
+    private long overloads;
+    private long nextOverload;
     private long alarm = Long.MAX_VALUE;
 
     /// @param startMillis the Unix time in milliseconds at time 0 of this host
@@ -92,15 +110,19 @@ public final class MaelstromHost {
     /// @param at nanoseconds since time 0 of this host
     /// @throws RumorException if the node stops because of an error
     public void receive(String line, long at) {
+        receive(line, at, new Delay(0, 0));
+    }
+
+    void receive(String line, long at, Delay delay) {
         now = Math.max(now, at);
         try {
             Envelope message = Envelope.read(line);
             if (node != null && members.contains(message.src())) {
-                receiveFromPeer(message);
+                receiveFromPeer(message, delay);
             } else if (message.isReply()) {
                 log.accept("ignored an unexpected reply: " + line);
             } else {
-                handleRequest(message);
+                handleRequest(message, delay);
             }
         } catch (MalformedException invalid) {
             log.accept("ignored an invalid line: " + invalid.getMessage());
@@ -134,21 +156,32 @@ public final class MaelstromHost {
 
     // --- input
 
-    private void receiveFromPeer(Envelope message) throws MalformedException {
+    private void receiveFromPeer(Envelope message, Delay delay) throws MalformedException {
         switch (message.type()) {
-            case GossipEncoder.TYPE -> {
-                long link = members.indexOf(message.src());
-                GossipDecoder.parts(message.body()).forEach(part -> events.add(new Event.Received(link, part)));
-            }
-            case "send" -> handleRequest(message);
-            case "send_ok", "error" -> workloads.forwardReply(message);
+            case GossipEncoder.TYPE -> receiveGossip(members.indexOf(message.src()), message.body(), delay);
+            case "send" -> handleRequest(message, delay);
+            case "send_ok", "error" -> workloads.forwardReply(message, delay.queued() / 1_000_000);
             default ->
                 throw new MalformedException(
                         "unexpected message type '" + message.type() + "' from the peer " + message.src());
         }
     }
 
-    private void handleRequest(Envelope request) {
+    private void receiveGossip(long link, JsonValue.Fields body, Delay delay) throws MalformedException {
+        if (delay.longest() > OVERLOAD_NANOS && now >= nextOverload) {
+            nextOverload = now + OVERLOAD_PAUSE_NANOS;
+            events.add(new Event.Overloaded(members.indexOf(name), ++overloads));
+            log.accept("overloaded: a message has waited up to " + delay.longest() / 1_000_000 + " ms for this node");
+        }
+        if (body.has(GossipEncoder.OVERLOADS)) {
+            events.add(new Event.Overloaded(link, body.number(GossipEncoder.OVERLOADS)));
+        }
+        if (delay.queued() <= MAX_GOSSIP_DELAY_NANOS) {
+            GossipDecoder.parts(body).forEach(part -> events.add(new Event.Received(link, part)));
+        }
+    }
+
+    private void handleRequest(Envelope request, Delay delay) {
         try {
             request.validate();
             if (request.type().equals("init")) {
@@ -157,7 +190,7 @@ public final class MaelstromHost {
                 throw new MaelstromError(
                         MaelstromError.TEMPORARILY_UNAVAILABLE, "this node has not received 'init' yet");
             } else {
-                workloads.handle(request);
+                workloads.handle(request, delay.longest() / 1_000_000);
             }
         } catch (MalformedException invalid) {
             out.accept(WorkloadHandler.error(request, MaelstromError.MALFORMED_REQUEST, invalid.getMessage()));
@@ -213,7 +246,8 @@ public final class MaelstromHost {
         for (Map.Entry<Long, List<Message>> each : unsent.entrySet()) {
             List<Message> parts = each.getValue();
             if (!haveSameElements(parts, previousParts)) {
-                body = GossipEncoder.body(joinRuns(parts).stream().map(part -> GossipEncoder.part(part, encodedRuns)));
+                body = GossipEncoder.body(
+                        joinRuns(parts).stream().map(part -> GossipEncoder.part(part, encodedRuns)), overloads);
                 previousParts = parts;
             }
             out.accept(Envelope.line(name, members.get(each.getKey().intValue()), body));

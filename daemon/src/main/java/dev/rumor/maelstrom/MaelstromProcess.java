@@ -59,16 +59,15 @@ public final class MaelstromProcess {
         }
     }
 
-    /// Handles lines and alarms in the order of their times, even if the process is late. Otherwise an alarm
-    /// could send a batch while messages that belong to the batch are still in the input queue.
     private void processLines(LineQueue lines) throws InterruptedException {
+        Backlog backlog = new Backlog(host);
         while (!lines.hasEnded()) {
-            LineQueue.Line line = lines.poll(host.nextAlarm() - now(), TimeUnit.NANOSECONDS);
-            if (line == null || line.nanos() - startedAt >= host.nextAlarm()) {
-                host.wake(now());
-            }
-            if (line != null) {
-                host.receive(line.text(), line.nanos() - startedAt);
+            LineQueue.Line line = lines.poll(backlog.nextTurn() - now(), TimeUnit.NANOSECONDS);
+            if (line == null) {
+                backlog.idle(now());
+            } else {
+                // The warm-up does not count as a delay, because Maelstrom's clients start after it.
+                backlog.receive(line.text(), Math.max(0, line.nanos() - startedAt), now());
             }
         }
         host.stop(now());

@@ -22,6 +22,10 @@ final class WorkloadHandler {
 
     private static final String OK = "_ok";
 
+    /// Maelstrom replaces a client that has waited five seconds. If a node then sends a reply to the former client,
+    /// Maelstrom ignores all further output of this node. So no reply is better than a late one.
+    private static final long MAX_WAIT_MILLIS = 4_000;
+
     private final Optional<Workload> configured;
     private final BiConsumer<Long, Run.Draft> broadcast;
     private final Consumer<String> out;
@@ -31,7 +35,7 @@ final class WorkloadHandler {
     private final Map<Long, PendingWrite> pendingWrites = new HashMap<>();
 
     /// Requests that another node must answer.
-    private final Map<Long, Envelope> forwarded = new HashMap<>();
+    private final Map<Long, Forwarded> forwarded = new HashMap<>();
 
     private List<String> members = List.of();
     private boolean hasTopology;
@@ -41,6 +45,9 @@ final class WorkloadHandler {
 
     /// @param reply the fields of the reply after the record is stored
     private record PendingWrite(Envelope request, JsonValue.Fields reply) {}
+
+    /// @param sentMillis when the client has sent the request, by [#wallMillis]
+    private record Forwarded(Envelope request, long sentMillis) {}
 
     /// @param broadcast passes a record to the node, with a number that [#acknowledged] or [#rejected] returns
     /// @param wallMillis the Unix time in milliseconds
@@ -63,7 +70,11 @@ final class WorkloadHandler {
         members = allMembers;
     }
 
-    void handle(Envelope request) throws MalformedException, MaelstromError {
+    /// @param waitedMillis how long the client has waited, at most
+    void handle(Envelope request, long waitedMillis) throws MalformedException, MaelstromError {
+        if (!canReply(request, waitedMillis)) {
+            return;
+        }
         JsonValue.Fields body = request.body();
         switch (request.type()) {
             case "echo" -> reply(request, "echo", body.get("echo"));
@@ -77,10 +88,20 @@ final class WorkloadHandler {
             case "add" -> add(request);
             case "read" -> read(request);
             case "txn" -> transact(request);
-            case "send", "poll", "commit_offsets", "list_committed_offsets" -> handleLogs(request);
+            case "send", "poll", "commit_offsets", "list_committed_offsets" -> handleLogs(request, waitedMillis);
             default ->
                 throw new MaelstromError(MaelstromError.NOT_SUPPORTED, "'" + request.type() + "' is not supported");
         }
+    }
+
+    /// In the workload broadcast, which alone has a topology, Maelstrom keeps a client whose read has timed out.
+    private boolean canReply(Envelope request, long waitedMillis) throws MalformedException {
+        if (waitedMillis <= MAX_WAIT_MILLIS || hasTopology && request.type().equals("read")) {
+            return true;
+        }
+        log.accept("no reply to '" + request.type() + "' of " + request.src() + ": it has waited up to " + waitedMillis
+                + " ms, and the limit is " + MAX_WAIT_MILLIS + " ms; give this node more CPU time");
+        return false;
     }
 
     private void reply(Envelope request) throws MalformedException {
@@ -167,11 +188,11 @@ final class WorkloadHandler {
 
     // --- logs
 
-    private void handleLogs(Envelope request) throws MalformedException, MaelstromError {
+    private void handleLogs(Envelope request, long waitedMillis) throws MalformedException, MaelstromError {
         checkWorkload(Workload.KAFKA);
         JsonValue.Fields body = request.body();
         switch (request.type()) {
-            case "send" -> send(request, body.text("key"), body.get("msg"));
+            case "send" -> send(request, body.text("key"), body.get("msg"), waitedMillis);
             case "poll" -> reply(request, "msgs", state.logs().poll(body.object("offsets")));
             case "commit_offsets" -> {
                 Map<String, JsonValue> offsets = body.object("offsets").values();
@@ -181,22 +202,24 @@ final class WorkloadHandler {
         }
     }
 
-    private void send(Envelope request, String log, JsonValue message) throws MalformedException {
+    private void send(Envelope request, String log, JsonValue message, long waitedMillis) throws MalformedException {
         String owner = MessageLogs.owner(log, members);
         if (owner.equals(request.dest())) {
             JsonValue offset = JsonValue.of(state.logs().end(log));
             store(request, new Operation.Append(log, message), new JsonValue.Fields().put("offset", offset));
         } else {
-            forwarded.put(++lastRequest, request);
+            forwarded.put(++lastRequest, new Forwarded(request, wallMillis.getAsLong() - waitedMillis));
             out.accept(request.forward(owner, lastRequest));
         }
     }
 
     /// Passes the reply of another node to the client.
-    void forwardReply(Envelope reply) throws MalformedException {
-        Envelope request = forwarded.remove(reply.inReplyTo());
-        if (request != null) {
-            out.accept(request.answerWith(reply));
+    ///
+    /// @param queuedMillis how far [#wallMillis] can be behind, because the reply has waited for this node
+    void forwardReply(Envelope reply, long queuedMillis) throws MalformedException {
+        Forwarded sent = forwarded.remove(reply.inReplyTo());
+        if (sent != null && canReply(sent.request(), wallMillis.getAsLong() + queuedMillis - sent.sentMillis())) {
+            out.accept(sent.request().answerWith(reply));
         }
     }
 

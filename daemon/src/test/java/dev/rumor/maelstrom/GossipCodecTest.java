@@ -145,7 +145,7 @@ class GossipCodecTest {
     }
 
     private static String encode(List<Message> messages) {
-        return GossipEncoder.body(messages.stream().map(each -> GossipEncoder.part(each, new HashMap<>())))
+        return GossipEncoder.body(messages.stream().map(each -> GossipEncoder.part(each, new HashMap<>())), 0)
                 .write();
     }
 

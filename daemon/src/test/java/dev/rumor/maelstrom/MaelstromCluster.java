@@ -34,6 +34,7 @@ final class MaelstromCluster {
     private final List<JsonNode> gossip = new ArrayList<>();
     private final List<JsonNode> replies = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
+    private final Map<String, Duration> delays = new TreeMap<>();
     private Predicate<JsonNode> isDropped = line -> false;
     private long now;
     private int lastId;
@@ -143,7 +144,9 @@ final class MaelstromCluster {
             JsonNode message = pending.removeFirst();
             gossip.add(message);
             if (!isDropped.test(message)) {
-                hosts.get(message.get("dest").asString()).receive(message.toString(), now);
+                String name = message.get("dest").asString();
+                long delay = delays.getOrDefault(name, Duration.ZERO).toNanos();
+                hosts.get(name).receive(message.toString(), now, new MaelstromHost.Delay(delay, delay));
             }
         }
     }
@@ -162,6 +165,11 @@ final class MaelstromCluster {
         return hosts.values().stream()
                 .min(Comparator.comparingLong(MaelstromHost::nextAlarm))
                 .orElseThrow();
+    }
+
+    /// From now on, the host learns that each message of a peer has waited this long.
+    void reportDelay(String name, Duration delay) {
+        delays.put(name, delay);
     }
 
     void dropIf(Predicate<JsonNode> condition) {

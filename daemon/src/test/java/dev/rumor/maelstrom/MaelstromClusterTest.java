@@ -106,6 +106,54 @@ class MaelstromClusterTest {
     }
 
     @Test
+    void anOverloadedHubGivesUpItsRoleAndDoesNotTakeItBack() {
+        MaelstromCluster five = MaelstromCluster.of(5, Duration.ofMillis(600)).init();
+        five.reportDelay("n1", Duration.ofMillis(700));
+        five.request("n3", "{'type':'broadcast','message':1}");
+        five.advance(Duration.ofMillis(600));
+        five.reportDelay("n1", Duration.ZERO);
+        five.advance(Duration.ofMinutes(1));
+        five.gossip().clear();
+
+        five.request("n1", "{'type':'broadcast','message':2}");
+        five.request("n4", "{'type':'broadcast','message':3}");
+
+        assertThat(five.gossip())
+                .extracting(each -> each.get("dest").asString())
+                .containsExactly("n2", "n2");
+        five.advance(Duration.ofMillis(600));
+        assertThat(five.request("n5", "{'type':'read'}").get("messages")).hasSize(3);
+    }
+
+    @Test
+    void aFormerHubStillCollectsTheRecordsThatItForwards() {
+        MaelstromCluster five = MaelstromCluster.of(5, Duration.ofMillis(600)).init();
+        five.reportDelay("n1", Duration.ofMillis(700));
+        five.request("n3", "{'type':'broadcast','message':1}");
+        five.request("n4", "{'type':'broadcast','message':2}");
+        five.advance(Duration.ofMillis(600));
+        assertThat(five.gossip())
+                .filteredOn(message -> message.get("dest").asString().equals("n5"))
+                .singleElement()
+                .satisfies(message -> assertThat(message.findValues("run")).hasSize(2));
+    }
+
+    @Test
+    void requestsForMissingRecordsBackOff() {
+        MaelstromCluster two = MaelstromCluster.of(2).init();
+        two.dropIf(message -> true);
+        two.request("n1", "{'type':'broadcast','message':1}");
+        two.dropIf(message -> false);
+        two.request("n1", "{'type':'broadcast','message':2}");
+        two.dropIf(message -> true);
+        two.advance(Duration.ofSeconds(20));
+        assertThat(two.gossip())
+                .filteredOn(message -> message.findValue("fetch") != null)
+                .as("after 0.2 s, 1.2 s, and then every 2 s")
+                .hasSize(11);
+    }
+
+    @Test
     void invalidMessagesOfAPeerAreLoggedAndNotAnswered() {
         MaelstromCluster two = MaelstromCluster.of(2).init();
         for (String body : new String[] {
@@ -113,11 +161,12 @@ class MaelstromClusterTest {
             "{\"type\":\"gossip\"}",
             "{\"type\":\"gossip\",\"parts\":[7]}",
             "{\"type\":\"gossip\",\"parts\":[{\"nonsense\":{}}]}",
+            "{\"type\":\"gossip\",\"parts\":[],\"overloads\":\"many\"}",
             "{\"type\":\"echo\",\"echo\":1,\"msg_id\":1}"
         }) {
             assertThat(two.send("n1", MaelstromCluster.line("n2", "n1", body))).isNull();
         }
-        assertThat(two.log()).hasSize(5);
+        assertThat(two.log()).hasSize(6);
         assertThat(two.gossip()).isEmpty();
     }
 

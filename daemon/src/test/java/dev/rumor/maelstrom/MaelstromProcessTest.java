@@ -69,7 +69,7 @@ class MaelstromProcessTest extends HostContract {
 
     private void ping(String from, String to) {
         JsonValue ping = GossipEncoder.body(
-                java.util.stream.Stream.of(GossipEncoder.part(new Message.Ping(PING), new HashMap<>())));
+                java.util.stream.Stream.of(GossipEncoder.part(new Message.Ping(PING), new HashMap<>())), 0);
         inputs.get(to).put(Envelope.line(from, to, ping));
     }
 

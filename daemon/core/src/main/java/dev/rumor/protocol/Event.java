@@ -112,6 +112,12 @@ public sealed interface Event {
 
     record SendBufferDrained(long link) implements Event {}
 
+    /// Without connections: a member could not keep up with its messages, so it should not be the hub.
+    ///
+    /// @param member its index in [Settings#fixedMembers]; it can be this node
+    /// @param times how often this has happened so far
+    record Overloaded(long member, long times) implements Event {}
+
     record Received(long link, Message message) implements Event {}
 
     /// A part of a message has arrived, so the peer runs although the message takes long.

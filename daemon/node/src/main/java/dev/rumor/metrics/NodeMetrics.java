@@ -205,7 +205,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.ErasureRequested _ -> {}
             case Event.Receiving _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
             case Event.DetailChanged _, Event.DiskChanged _, Event.HealthChanged _, Event.ChangesPending _ -> {}
-            case Event.IdentityLoaded _ -> {}
+            case Event.IdentityLoaded _, Event.Overloaded _ -> {}
         }
         effects.forEach(this::observe);
     }

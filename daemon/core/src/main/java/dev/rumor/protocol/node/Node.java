@@ -225,6 +225,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                     sender.resume(link);
                 }
             }
+            case Event.Overloaded overloaded -> routes.overloaded(links.get(overloaded.member()), overloaded.times());
             case Event.Received received -> {
                 Link link = links.received(received.link(), received.message());
                 Message verified = link == null ? null : verifier.verify(link, received.message());

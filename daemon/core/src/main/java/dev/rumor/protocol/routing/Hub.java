@@ -6,6 +6,8 @@ import dev.rumor.protocol.links.Link;
 import dev.rumor.protocol.links.Links;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.BiPredicate;
 
 /// Reduces the number of messages if records can take some time to reach all members.
@@ -14,6 +16,10 @@ import java.util.function.BiPredicate;
 /// of all members for a while, and then sends them to all members in one message. Members wait, too, if the
 /// budget allows it. All members use the reachable one with the lowest name. A member that has subscribed to its
 /// records, because of zones or a missing link, does not take part.
+///
+/// A hub that is too slow still sends messages, so the members cannot see its fault. It reports the fault itself,
+/// and all members prefer those that were overloaded less often. The former hub does not take the role back when it
+/// recovers, because the role can be the cause of its overload.
 final class Hub {
 
     /// The assumed time that a message takes. Short budgets assume less.
@@ -43,6 +49,9 @@ final class Hub {
     /// send another one to all members. Without connections, messages are expensive, and the margin of a short
     /// budget is too small to prevent this.
     private final boolean membersCollect;
+
+    /// How often each member was overloaded. Null stands for this node.
+    private final Map<Link, Long> overloads = new LinkedHashMap<>();
 
     /// When this node has last sent records as the hub.
     private long lastSending = Context.NEVER;
@@ -77,11 +86,21 @@ final class Hub {
     Link link() {
         Link lowest = null;
         for (Link link : links.all()) {
-            if (precedes.test(link, lowest) && !isSilent(link) && link.route().peerSubscription() == null) {
+            if (isBetter(link, lowest) && !isSilent(link) && link.route().peerSubscription() == null) {
                 lowest = link;
             }
         }
         return lowest;
+    }
+
+    private boolean isBetter(Link one, Link other) {
+        int order = Long.compare(overloads.getOrDefault(one, 0L), overloads.getOrDefault(other, 0L));
+        return order == 0 ? precedes.test(one, other) : order < 0;
+    }
+
+    /// @param link null for this node
+    void overloaded(Link link, long times) {
+        overloads.merge(link, times, Math::max);
     }
 
     /// Whether the peer has not reacted to records, or to a ping.
@@ -96,7 +115,8 @@ final class Hub {
     long wait(boolean isOwn) {
         Link link = link();
         if (!membersCollect) {
-            return link == null ? period : 0;
+            // Members can disagree about the hub. Records of others go to all members, so they always wait.
+            return link == null || !isOwn ? period : 0;
         }
         if (link != null) {
             return link.hubPeriod().untilNext(context.now() + lead, period);

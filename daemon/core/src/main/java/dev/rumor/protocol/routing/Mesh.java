@@ -70,6 +70,10 @@ final class Mesh implements Routing {
         this.upstreams = new Upstreams(context, settings, links, logs, membership, paths);
     }
 
+    Hub hub() {
+        return hub;
+    }
+
     void start() {
         membersChanged();
         // A peer that has changed earlier has sent its vector already, so the links keep their positions.

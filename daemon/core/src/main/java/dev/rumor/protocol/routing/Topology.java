@@ -51,6 +51,11 @@ public final class Topology implements Routing {
         return originLinks;
     }
 
+    /// See [Hub#overloaded].
+    public void overloaded(Link link, long times) {
+        mesh.hub().overloaded(link, times);
+    }
+
     @Override
     public void membersChanged() {
         if (!choose()) {

@@ -44,8 +44,10 @@ public final class Fetcher implements Timed {
 
     private static final long MAX_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /// Without connections, requests can be lost.
-    private static final long DATAGRAM_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+    /// Without connections, requests can be lost, and only a new request shows that a partition has ended.
+    private static final long MIN_DATAGRAM_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long MAX_DATAGRAM_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
     /// How long this node tries to reach the origin of records that its peers have trimmed.
     private static final long ORIGIN_NANOS = Duration.ofMinutes(1).toNanos();
@@ -91,7 +93,7 @@ public final class Fetcher implements Timed {
         /// Whether the missing records have passed this node, so that no peer sends them without a request.
         private boolean wasPassed;
 
-        private long timeout = MIN_TIMEOUT_NANOS;
+        private long timeout;
 
         /// The link on which the records were requested; null if they were not requested yet.
         private Link source;
@@ -139,6 +141,7 @@ public final class Fetcher implements Timed {
     private final Relay relay;
     private final Map<Key, Request> requests = new LinkedHashMap<>();
     private final String ownName;
+    private final long minTimeout;
     private final long maxTimeout;
     private final boolean isPushEnabled;
 
@@ -163,7 +166,8 @@ public final class Fetcher implements Timed {
         this.isPushEnabled = settings.gossip().isPushEnabled();
         this.collectNanos =
                 settings.hasConnections() ? settings.deliveryBudget().toNanos() : 0;
-        this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
+        this.minTimeout = settings.hasConnections() ? MIN_TIMEOUT_NANOS : MIN_DATAGRAM_TIMEOUT_NANOS;
+        this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : MAX_DATAGRAM_TIMEOUT_NANOS;
         this.ownName = settings.name();
         this.context = context;
         this.random = random;
@@ -262,6 +266,7 @@ public final class Fetcher implements Timed {
         Request request = requests.get(key);
         if (request == null && requests.size() < MAX_REQUESTS) {
             request = new Request();
+            request.timeout = minTimeout;
             request.deadline = context.now() + patience;
             request.waitingSince = context.now();
             requests.put(key, request);
@@ -376,7 +381,7 @@ public final class Fetcher implements Timed {
             return;
         }
         request.waitingSince = context.now();
-        request.timeout = MIN_TIMEOUT_NANOS;
+        request.timeout = minTimeout;
         request.deadline = context.now() + request.timeout;
         alarm = Math.min(alarm, request.deadline);
         request.moveTo(position(key));
@@ -413,7 +418,7 @@ public final class Fetcher implements Timed {
                     && answer.after().equals(position(key))) {
                 request.moveTo(answer.after());
                 request.refusals.put(link.name(), new Refusal(membership.get(link.name()), answer, isDiverged));
-                request.timeout = MIN_TIMEOUT_NANOS; // the network works again
+                request.timeout = minTimeout; // the network works again
                 request.source = null;
                 retryNow(request);
             }
