@@ -79,6 +79,30 @@ class GossipGlomersIT {
         }
     }
 
+    /// With 3 % of the CPU, the hub is just too slow. With 1 %, it can hardly follow as an ordinary member.
+    @ParameterizedTest
+    @CsvSource({"600, 3", "600, 2", "600, 1", "2000, 1"})
+    void aSlowHubAnswersItsClientsAndCausesFewMessages(long budgetMillis, int percent) {
+        RunResult result =
+                run("--nodes 25 --rate 100 --latency 100 --slow-hub 18 --hub-cpu " + percent, budgetMillis, 1);
+        assertThat(result.availability()).isEqualTo(1);
+        assertThat(result.messagesPerOperation()).isLessThan(2);
+        assertRecoversFromSlowHub(result);
+    }
+
+    /// A reply to a client that has timed out in the meantime would make the run invalid.
+    @Test
+    void aStoppedHubIsNotIgnoredAfterwards() {
+        for (long seed = 1; seed <= 4; seed++) {
+            assertRecoversFromSlowHub(run("--nodes 25 --rate 100 --latency 100 --slow-hub 12 --hub-cpu 0", 600, seed));
+        }
+    }
+
+    private static void assertRecoversFromSlowHub(RunResult result) {
+        assertThat(result.hubRecoveryTime())
+                .hasValueSatisfying(time -> assertThat(time).isLessThan(Duration.ofSeconds(5)));
+    }
+
     @Test
     void faultTolerantBroadcastNeedsFewMessages() {
         RunResult result = run("--nodes 5 --rate 10 --nemesis partition", 0, 1);

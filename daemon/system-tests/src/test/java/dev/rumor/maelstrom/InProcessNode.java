@@ -1,8 +1,12 @@
 package dev.rumor.maelstrom;
 
 import dev.rumor.host.ProtocolNode;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Settings;
 import dev.rumor.workbench.NodeUnderTest;
 import java.time.Duration;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -14,11 +18,18 @@ public final class InProcessNode implements NodeUnderTest {
 
     private static final long WALL_MILLIS = 1_700_000_000_000L;
 
+    /// The CPU time for a line of input or output, or for an event of the protocol.
+    private static final long STEP_NANOS = 100_000;
+
     private final MaelstromHost.Options options;
     private final long seed;
-    private MaelstromHost host;
+    private final List<LineQueue.Line> lines = new LinkedList<>();
+    private Backlog backlog;
     private Environment environment;
     private long alarm = Long.MAX_VALUE;
+    private double cpuShare = 1;
+    private long steps;
+    private long busyUntil;
     private boolean isKilled;
 
     private InProcessNode(Duration deliveryBudget, long seed) {
@@ -40,36 +51,66 @@ public final class InProcessNode implements NodeUnderTest {
     @Override
     public void start(Environment newEnvironment) {
         environment = newEnvironment;
-        host = new MaelstromHost(
-                options,
-                WALL_MILLIS,
-                settings -> new ProtocolNode(settings, new SplittableRandom(seed)),
-                environment::send,
-                line -> {});
+        backlog = new Backlog(new MaelstromHost(options, WALL_MILLIS, this::countingNode, this::send, line -> {}));
         environment.started();
+    }
+
+    private ProtocolNode countingNode(Settings settings) {
+        return new ProtocolNode(settings, new SplittableRandom(seed)) {
+            @Override
+            public List<Effect> handle(Event event, long now) {
+                steps++;
+                return super.handle(event, now);
+            }
+        };
+    }
+
+    private void send(String line) {
+        steps++;
+        environment.send(line);
     }
 
     @Override
     public void receive(Supplier<String> line) {
-        if (!isKilled) {
-            host.receive(line.get(), environment.now());
-            setAlarm();
-        }
+        lines.add(new LineQueue.Line(line.get(), environment.now()));
+        run();
     }
 
-    private void setAlarm() {
-        long next = host.nextAlarm();
-        if (next != alarm && next != Long.MAX_VALUE) {
-            environment.after(Duration.ofNanos(Math.max(0, next - environment.now())), () -> wake(next));
+    @Override
+    public void limitCpu(double share) {
+        if (cpuShare == 0) {
+            // A stopped process reads no lines either.
+            lines.replaceAll(line -> new LineQueue.Line(line.text(), environment.now()));
         }
-        alarm = next;
+        cpuShare = share;
+        busyUntil = environment.now();
+        run();
     }
 
-    private void wake(long time) {
-        if (!isKilled && time == alarm) {
-            alarm = Long.MAX_VALUE;
-            host.wake(environment.now());
-            setAlarm();
+    /// Does the same as [MaelstromProcess]. The work takes time only while the CPU is limited.
+    private void run() {
+        if (isKilled || cpuShare == 0) {
+            return;
+        }
+        long now = environment.now();
+        while (now >= busyUntil && (!lines.isEmpty() || now >= backlog.nextTurn())) {
+            steps = 1;
+            if (lines.isEmpty()) {
+                backlog.idle(now);
+            } else {
+                LineQueue.Line line = lines.removeFirst();
+                backlog.receive(line.text(), line.nanos(), now);
+            }
+            busyUntil = now + (cpuShare == 1 ? 0 : (long) (steps * STEP_NANOS / cpuShare));
+        }
+        long next = lines.isEmpty() ? Math.max(busyUntil, backlog.nextTurn()) : busyUntil;
+        if (next != alarm) {
+            alarm = next;
+            environment.after(Duration.ofNanos(next - now), () -> {
+                if (alarm == next) {
+                    run();
+                }
+            });
         }
     }
 

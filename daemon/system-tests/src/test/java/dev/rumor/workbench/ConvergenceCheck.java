@@ -6,12 +6,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// Reads all nodes every 100 ms after the network was healed, until they return the same values. These reads are
-/// not operations of the run.
+/// Reads the nodes every 100 ms after a fault has ended, until they have recovered. These reads are not operations of
+/// the run.
 final class ConvergenceCheck {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -49,9 +50,8 @@ final class ConvergenceCheck {
         long startedAt = scheduler.now();
         List<Set<String>> answers = new ArrayList<>();
         for (int k = 0; k < clients.size(); k++) {
-            clients.get(k).request("n" + k, settings.workload.read().body(), settings.replyTimeout(), reply -> {
-                String field = settings.workload.read().replyField();
-                answers.add(reply.map(body -> values(body.path(field))).orElse(Set.of("no answer")));
+            read(k, answer -> {
+                answers.add(answer);
                 if (answers.size() == clients.size()) {
                     if (areEqual(answers)) {
                         callback.accept(startedAt);
@@ -61,6 +61,33 @@ final class ConvergenceCheck {
                 }
             });
         }
+    }
+
+    /// Calls back when each node has returned all values that were acknowledged before this check. Unlike [#start],
+    /// this works while clients write.
+    void awaitAcknowledged(Runnable callback) {
+        Set<Integer> complete = new HashSet<>();
+        for (int k = 0; k < clients.size(); k++) {
+            awaitAcknowledged(k, complete, callback);
+        }
+    }
+
+    private void awaitAcknowledged(int node, Set<Integer> complete, Runnable callback) {
+        read(node, answer -> {
+            if (!answer.containsAll(acknowledged)) {
+                scheduler.after(PERIOD, () -> awaitAcknowledged(node, complete, callback));
+            } else if (complete.add(node) && complete.size() == clients.size()) {
+                callback.run();
+            }
+        });
+    }
+
+    private void read(int node, Consumer<Set<String>> callback) {
+        TestWorkload.Request read = settings.workload.read();
+        clients.get(node).request("n" + node, read.body(), settings.replyTimeout(), reply -> {
+            callback.accept(
+                    reply.map(body -> values(body.path(read.replyField()))).orElse(Set.of("no answer")));
+        });
     }
 
     private boolean areEqual(List<Set<String>> answers) {

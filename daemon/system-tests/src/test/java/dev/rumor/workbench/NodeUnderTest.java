@@ -17,6 +17,12 @@ public interface NodeUnderTest {
     /// Stops the node immediately, like SIGKILL. It must not send anything afterwards.
     void kill();
 
+    /// Lets the node run only for a share of the time.
+    /// @param share 0 stops the node, and 1 ends the limit
+    default void limitCpu(double share) {
+        throw new UnsupportedOperationException("this node cannot limit its CPU time");
+    }
+
     /// The resident memory, or 0 if it is unknown.
     default long residentBytes() {
         return 0;

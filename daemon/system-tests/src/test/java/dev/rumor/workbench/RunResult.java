@@ -16,6 +16,8 @@ import java.util.Optional;
 /// @param initDuration the time until every node had answered `init`
 /// @param recoveryTime the time after the last heal until all nodes returned the same values, including all
 ///     acknowledged ones; empty if it was not measured or the nodes did not recover in time
+/// @param hubRecoveryTime the time after a slow hub had its CPU again until each node had returned all values that
+///     were acknowledged before; empty if it was not measured or the nodes did not recover in time
 /// @param aroundPartitions see [Nemesis#spreadAroundPartitions]
 /// @param residentBytes of the largest node
 public record RunResult(
@@ -29,6 +31,7 @@ public record RunResult(
         SetFullChecker set,
         Duration initDuration,
         Optional<Duration> recoveryTime,
+        Optional<Duration> hubRecoveryTime,
         Share aroundPartitions,
         long residentBytes) {
 
@@ -54,6 +57,14 @@ public record RunResult(
 
     public double availability() {
         return count(Outcome.OK) / (double) Math.max(1, operations.size());
+    }
+
+    /// Operations without a reply count with their timeout.
+    public Duration longestReply() {
+        return Duration.ofNanos(operations.stream()
+                .mapToLong(each -> each.completedNanos() - each.invokedNanos())
+                .max()
+                .orElse(0));
     }
 
     /// The equivalent of Maelstrom's `:stable-latencies`.
@@ -89,12 +100,13 @@ public record RunResult(
         appendLine(text, "%s", isValid() ? "valid" : "INVALID: " + String.join("\n  ", errors));
         appendLine(
                 text,
-                "operations %d: %d ok, %d failed, %d unknown; availability %.5f",
+                "operations %d: %d ok, %d failed, %d unknown; availability %.5f; longest reply %d ms",
                 operations.size(),
                 count(Outcome.OK),
                 count(Outcome.FAILED),
                 count(Outcome.UNKNOWN),
-                availability());
+                availability(),
+                longestReply().toMillis());
         appendLine(
                 text,
                 "messages between nodes %d (%d dropped): %.3f per operation, %.2f per write",
@@ -121,6 +133,12 @@ public record RunResult(
                     "all nodes equal %s after the last partition; values that spread around partitions: %s",
                     recoveryTime.map(time -> time.toMillis() + " ms").orElse("NOT within 10 s"),
                     aroundPartitions);
+        }
+        if (settings.slowHubSeconds > 0) {
+            appendLine(
+                    text,
+                    "all reads complete %s after the hub had its CPU again",
+                    hubRecoveryTime.map(time -> time.toMillis() + " ms").orElse("NEVER"));
         }
         appendLine(
                 text, "init took %d ms; at most %.1f MiB resident", initDuration.toMillis(), residentBytes / 1048576.0);

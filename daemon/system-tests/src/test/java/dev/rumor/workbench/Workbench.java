@@ -33,6 +33,7 @@ public final class Workbench {
     private int nodesWithTopology;
     private Duration initDuration = Duration.ZERO;
     private Optional<Duration> recoveryTime = Optional.empty();
+    private Optional<Duration> hubRecoveryTime = Optional.empty();
     private long residentBytes;
     private boolean isEnded;
 
@@ -105,6 +106,9 @@ public final class Workbench {
     private void runOperations() {
         nemesis.start();
         workers.start();
+        if (settings.slowHubSeconds > 0) {
+            slowDownHub();
+        }
         if (settings.hasNoDeadlines) {
             await(() -> workers.history().size() >= settings.ratePerSecond * settings.timeLimitSeconds);
         } else {
@@ -114,6 +118,20 @@ public final class Workbench {
         nemesis.stop();
         workers.stop();
         await(workers::areIdle);
+    }
+
+    private void slowDownHub() {
+        NodeUnderTest hub = nodes.getFirst().node;
+        Duration start = WorkbenchSettings.SLOW_HUB_START;
+        long endSeconds = Math.min(start.toSeconds() + settings.slowHubSeconds, settings.timeLimitSeconds);
+        scheduler.after(start, () -> hub.limitCpu(settings.hubCpuPercent / 100));
+        scheduler.after(Duration.ofSeconds(endSeconds), () -> {
+            hub.limitCpu(1);
+            long endedAt = scheduler.now();
+            new ConvergenceCheck(scheduler, settings, workers.history(), this::newClient)
+                    .awaitAcknowledged(
+                            () -> hubRecoveryTime = Optional.of(Duration.ofNanos(scheduler.now() - endedAt)));
+        });
     }
 
     /// Without deadlines, an error ends the run, because a node that has failed may never reply.
@@ -159,6 +177,7 @@ public final class Workbench {
                 set,
                 initDuration,
                 recoveryTime,
+                hubRecoveryTime,
                 nemesis.spreadAroundPartitions(settings.workload.isSet() ? history : List.of()),
                 residentBytes);
     }

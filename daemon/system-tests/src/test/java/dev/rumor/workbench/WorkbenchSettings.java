@@ -15,6 +15,8 @@ import picocli.CommandLine.TypeConversionException;
 /// there.
 public final class WorkbenchSettings {
 
+    static final Duration SLOW_HUB_START = Duration.ofSeconds(2);
+
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
@@ -73,6 +75,19 @@ public final class WorkbenchSettings {
             split = ",",
             description = "Use only these partitions: one, minority-third, majority, majorities-ring.")
     List<NetworkPartition.Kind> selectedKinds = new ArrayList<>();
+
+    @Option(
+            names = "--slow-hub",
+            paramLabel = "S",
+            description = "Take the CPU from n0, the hub of rumor, for this time, in s (0). It starts 2 s after the"
+                    + " first operation, and ends with the last one at the latest.")
+    int slowHubSeconds;
+
+    @Option(
+            names = "--hub-cpu",
+            paramLabel = "%",
+            description = "Share of the time in which the slow hub runs, in %% (${DEFAULT-VALUE}).")
+    double hubCpuPercent = 1;
 
     @Option(
             names = "--loss",
@@ -156,6 +171,13 @@ public final class WorkbenchSettings {
         require(line, timeLimitSeconds >= 1, "--time-limit must be 1 s or more");
         require(line, latencyMillis >= 0, "--latency must be 0 ms or more");
         require(line, nemesisIntervalSeconds > 0, "--nemesis-interval must be greater than 0 s");
+        require(line, slowHubSeconds >= 0, "--slow-hub must be 0 s or more");
+        require(line, hubCpuPercent >= 0 && hubCpuPercent < 100, "--hub-cpu must be 0 to 99 %");
+        if (slowHubSeconds > 0) {
+            require(line, workload.isSet(), "--slow-hub needs the workload broadcast or g-set");
+            require(line, timeLimitSeconds > SLOW_HUB_START.toSeconds(), "--slow-hub needs a --time-limit above 2 s");
+            require(line, !hasNoDeadlines, "--slow-hub cannot be combined with --no-deadlines");
+        }
         require(line, lossPercent >= 0 && lossPercent < 100, "--loss must be 0 to 99 %");
         require(line, duplicationPercent >= 0 && duplicationPercent <= 100, "--duplication must be 0 to 100 %");
         require(line, availability >= 0 && availability <= 1, "--availability must be 0 to 1");
@@ -175,6 +197,9 @@ public final class WorkbenchSettings {
                 .add("latency " + latencyMillis + " ms " + optionName(latencyDist));
         if (nemesis != NemesisKind.NONE) {
             options.add(", partition every " + nemesisIntervalSeconds + " s");
+        }
+        if (slowHubSeconds > 0) {
+            options.add(", hub with " + hubCpuPercent + " % of the CPU for " + slowHubSeconds + " s");
         }
         if (lossPercent + duplicationPercent > 0) {
             options.add(", loss " + lossPercent + " %, duplicates " + duplicationPercent + " %");

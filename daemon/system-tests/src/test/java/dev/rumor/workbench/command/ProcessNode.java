@@ -26,6 +26,7 @@ public final class ProcessNode implements NodeUnderTest {
     private final BlockingQueue<Supplier<String>> input = new LinkedBlockingQueue<>();
     private Process process;
     private boolean isKilled;
+    private Thread limiter;
 
     /// @param log the file for standard error
     public ProcessNode(String name, List<String> command, Path log) {
@@ -47,10 +48,19 @@ public final class ProcessNode implements NodeUnderTest {
     @Override
     public synchronized void kill() {
         isKilled = true;
+        limitCpu(1);
         if (process != null) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
+    }
+
+    @Override
+    public synchronized void limitCpu(double share) {
+        if (limiter != null) {
+            limiter.interrupt();
+        }
+        limiter = share == 1 ? null : CpuLimit.start(process.toHandle(), share);
     }
 
     /// Includes all child processes, because a script can start the node.
