@@ -33,6 +33,7 @@ final class Backlog {
 
     void idle(long now) {
         startTurn(now);
+        host.answerLateReads(now - earliestSending(now));
         host.wake(now);
     }
 
@@ -43,10 +44,14 @@ final class Backlog {
         if (readAt >= host.nextAlarm()) {
             host.wake(now);
         }
+        long longest = now - earliestSending(readAt);
+        host.answerLateReads(longest);
+        host.receive(line, readAt, new MaelstromHost.Delay(now - readAt, longest));
+    }
+
+    private long earliestSending(long readAt) {
         pauses.headMap(readAt).clear();
-        long sentAt =
-                pauses.isEmpty() ? readAt : Math.min(readAt, pauses.firstEntry().getValue());
-        host.receive(line, readAt, new MaelstromHost.Delay(now - readAt, now - sentAt));
+        return pauses.isEmpty() ? readAt : Math.min(readAt, pauses.firstEntry().getValue());
     }
 
     private void startTurn(long now) {

@@ -130,6 +130,13 @@ public final class MaelstromHost {
         handleEvents();
     }
 
+    /// @param waited how long the next line has waited, at most
+    void answerLateReads(long waited) {
+        for (Envelope read : workloads.takeLateReads(waited / 1_000_000)) {
+            handleRequest(read, new Delay(0, 0));
+        }
+    }
+
     /// The time for the next call of [#wake], or [Long#MAX_VALUE] if no alarm is set.
     public long nextAlarm() {
         return alarm;

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -36,6 +37,10 @@ final class WorkloadHandler {
 
     /// Requests that another node must answer.
     private final Map<Long, Forwarded> forwarded = new HashMap<>();
+
+    /// By client. In the workload broadcast, which alone has a topology, Maelstrom keeps a client whose read has timed
+    /// out. So a late read gets its reply if no other request of this client follows it.
+    private final Map<String, Envelope> lateReads = new TreeMap<>();
 
     private List<String> members = List.of();
     private boolean hasTopology;
@@ -72,6 +77,11 @@ final class WorkloadHandler {
 
     /// @param waitedMillis how long the client has waited, at most
     void handle(Envelope request, long waitedMillis) throws MalformedException, MaelstromError {
+        lateReads.remove(request.src());
+        if (waitedMillis > MAX_WAIT_MILLIS && hasTopology && request.type().equals("read")) {
+            lateReads.put(request.src(), request);
+            return;
+        }
         if (!canReply(request, waitedMillis)) {
             return;
         }
@@ -94,9 +104,20 @@ final class WorkloadHandler {
         }
     }
 
-    /// In the workload broadcast, which alone has a topology, Maelstrom keeps a client whose read has timed out.
+    /// Returns nothing while further late requests can follow.
+    ///
+    /// @param waitedMillis how long the next line has waited, at most
+    List<Envelope> takeLateReads(long waitedMillis) {
+        if (waitedMillis > MAX_WAIT_MILLIS || lateReads.isEmpty()) {
+            return List.of();
+        }
+        List<Envelope> reads = List.copyOf(lateReads.values());
+        lateReads.clear();
+        return reads;
+    }
+
     private boolean canReply(Envelope request, long waitedMillis) throws MalformedException {
-        if (waitedMillis <= MAX_WAIT_MILLIS || hasTopology && request.type().equals("read")) {
+        if (waitedMillis <= MAX_WAIT_MILLIS) {
             return true;
         }
         log.accept("no reply to '" + request.type() + "' of " + request.src() + ": it has waited up to " + waitedMillis

@@ -96,10 +96,23 @@ class BacklogTest {
     }
 
     @Test
-    void gossipFromAPauseAndLateReadsOfBroadcastsAreHandled() {
-        receive("c1", "{'type':'topology','msg_id':1,'topology':{}}", 0, 0);
+    void gossipFromAPauseIsHandled() {
         assertThat(receive("n2", PING, 8_000, 8_000)).contains("pong");
-        assertThat(receive("c1", "{'type':'read','msg_id':2}", 8_000, 8_000)).contains("read_ok");
+    }
+
+    @Test
+    void aLateReadOfBroadcastsIsAnsweredUnlessAnotherRequestOfItsClientFollows() {
+        String read = "{'type':'read','msg_id':1}";
+        receive("c0", "{'type':'topology','msg_id':1,'topology':{}}", 0, 0);
+        assertThat(receive("c1", read, 12_000, 12_000)).isEmpty();
+        assertThat(receive("c1", BROADCAST, 12_000, 12_000)).isEmpty();
+        assertThat(receive("c2", read, 12_000, 12_000)).isEmpty();
+        idleUntil(12_500);
+        assertThat(out)
+                .filteredOn(line -> line.contains("read_ok"))
+                .singleElement()
+                .asString()
+                .contains("c2");
     }
 
     @Test

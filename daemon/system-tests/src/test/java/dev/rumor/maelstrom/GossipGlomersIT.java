@@ -93,7 +93,7 @@ class GossipGlomersIT {
     /// A reply to a client that has timed out in the meantime would make the run invalid.
     @Test
     void aStoppedHubIsNotIgnoredAfterwards() {
-        for (long seed = 1; seed <= 4; seed++) {
+        for (long seed = 1; seed <= 12; seed++) {
             assertRecoversFromSlowHub(run("--nodes 25 --rate 100 --latency 100 --slow-hub 12 --hub-cpu 0", 600, seed));
         }
     }
