@@ -72,7 +72,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// The maximum number of records in one call of [#broadcastAsync].
     public static final int MAX_RECORDS = 4096;
 
-    /// Runs the functions that applications add to futures. Each function has its own thread, because it may
+    /// Runs the functions that applications add to futures. The pool has no limit, because a function may
     /// block. These are not virtual threads: Java 17 does not have them, and before Java 24 a few virtual
     /// threads that block inside `synchronized` can delay all others.
     static final Executor CALLBACKS = Executors.newCachedThreadPool(task -> {
@@ -85,6 +85,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private final ConnectOptions options;
     private final ClientIdentity identity;
     private final PendingRequests requests;
+    private final Executor completions = new Completions(CALLBACKS);
 
     private final Object sequenceLock = new Object();
 
@@ -215,7 +216,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         // thread that receives the replies, a function that waits for another reply would block forever.
         return requests.send(request, wait.within())
                 .thenApply(reply -> acknowledgement(reply, count, wait))
-                .whenCompleteAsync((result, failure) -> {}, CALLBACKS);
+                .whenCompleteAsync((result, failure) -> {}, completions);
     }
 
     private static ClientRequest.Builder broadcastRequest(String topic, List<byte[]> payloads, Wait wait) {
