@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.Gap;
@@ -63,17 +62,14 @@ final class RecordMessages {
         return new Receipts(reply.getStored(), reply.getActive(), List.copyOf(reply.getMissingList()));
     }
 
-    /// The records and the gap, each with a suffix instead of its cursor.
+    /// The records and the gap, with empty cursors; see [RecordReader#pass].
     static List<ReadEvent> steps(ReadReply reply) {
         List<ReadEvent> steps = new ArrayList<>();
         for (ReadRecord each : reply.getRecordsList()) {
-            ReceivedRecord record = fromProtobuf(each);
-            steps.add(new ReadEvent.Received(record, CursorTracker.STEP + record.id()));
+            steps.add(new ReadEvent.Received(fromProtobuf(each), ""));
         }
         if (reply.hasGap()) {
-            RecordRange gap = fromProtobuf(reply.getGap());
-            RecordId last = new RecordId(gap.first().origin(), gap.last());
-            steps.add(new ReadEvent.Gap(gap, CursorTracker.STEP + last));
+            steps.add(new ReadEvent.Gap(fromProtobuf(reply.getGap()), ""));
         }
         return steps;
     }

@@ -102,10 +102,12 @@ final class RecordReader implements AutoCloseable {
 
     /// Advances the position, and returns the event with its cursor.
     static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
-        String cursor = position.pass(step.cursor(), allowsSuffix);
-        return step instanceof ReadEvent.Received received
-                ? new ReadEvent.Received(received.record(), cursor)
-                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), cursor);
+        if (step instanceof ReadEvent.Received received) {
+            RecordId id = received.record().id();
+            return new ReadEvent.Received(received.record(), position.pass(id.origin(), id.number(), allowsSuffix));
+        }
+        RecordRange gap = ((ReadEvent.Gap) step).records();
+        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix));
     }
 
     /// Closing the stream closes this reader.

@@ -28,21 +28,20 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
         return steps().map(each -> pass(position, each, false));
     }
 
-    /// The records and the gap, each with a suffix instead of its cursor.
+    /// The records and the gap, with empty cursors; see [#pass].
     public Stream<ReadEvent> steps() {
         return Stream.concat(
-                records.stream().map(each -> new ReadEvent.Received(each, CursorTracker.STEP + each.id())),
-                gap.stream()
-                        .map(each -> new ReadEvent.Gap(
-                                each,
-                                CursorTracker.STEP + new RecordId(each.first().origin(), each.last()))));
+                records.stream().map(each -> new ReadEvent.Received(each, "")),
+                gap.stream().map(each -> new ReadEvent.Gap(each, "")));
     }
 
     /// Returns an event of [#steps] with the result of [CursorTracker#pass].
     public static ReadEvent pass(CursorTracker position, ReadEvent step, boolean allowsSuffix) {
-        String cursor = position.pass(step.cursor(), allowsSuffix);
-        return step instanceof ReadEvent.Received received
-                ? new ReadEvent.Received(received.record(), cursor)
-                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), cursor);
+        if (step instanceof ReadEvent.Received received) {
+            RecordId id = received.record().id();
+            return new ReadEvent.Received(received.record(), position.pass(id.origin(), id.number(), allowsSuffix));
+        }
+        RecordRange gap = ((ReadEvent.Gap) step).records();
+        return new ReadEvent.Gap(gap, position.pass(gap.first().origin(), gap.last(), allowsSuffix));
     }
 }

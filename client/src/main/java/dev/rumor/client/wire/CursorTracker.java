@@ -75,10 +75,35 @@ public final class CursorTracker {
         return cursor();
     }
 
-    /// Applies the suffix of one record or gap, and returns [#cursor] or [#cursorOrSuffix].
-    public String pass(String step, boolean allowsSuffix) {
-        update(step);
+    /// Moves behind the record with this id, and returns [#cursor] or [#cursorOrSuffix].
+    public String pass(String origin, long number, boolean allowsSuffix) {
+        if (pending.isEmpty() && whole.length() <= SHORT_CHARACTERS && replaceNumber(origin, number)) {
+            suffix = null;
+            return whole;
+        }
+        byte[] digits = new byte[NO_RECORD.length()];
+        putDigits(digits, 0, digits.length, number);
+        update(STEP + origin + "/" + new String(digits, StandardCharsets.UTF_8));
         return allowsSuffix ? cursorOrSuffix() : cursor();
+    }
+
+    /// The usual step changes only the digits of one origin and of the checksum. A reader does this for each record.
+    ///
+    /// @return false if the cursor lacks the origin or has another form than a node gives it; it is then unchanged
+    private boolean replaceNumber(String origin, long number) {
+        int part = whole.indexOf("/" + origin + "/");
+        int start = part + origin.length() + 2;
+        int end = start + NO_RECORD.length();
+        byte[] text = whole.getBytes(StandardCharsets.UTF_8);
+        if (part < 0
+                || text.length != whole.length()
+                || whole.indexOf('/', start) != end
+                || text[text.length - CHECKSUM_DIGITS - 1] != '/') {
+            return false;
+        }
+        putDigits(text, start, end, number);
+        whole = withChecksum(text);
+        return true;
     }
 
     /// Returns the text to append to the earlier results, or a whole cursor before they become twice as long as that.
@@ -98,7 +123,8 @@ public final class CursorTracker {
     /// The whole cursor, in the form that every release accepts.
     public String cursor() {
         if (!pending.isEmpty()) {
-            whole = withChecksum(pending.size() > MAX_SEARCHES ? mergeSteps() : searchSteps());
+            String parts = pending.size() > MAX_SEARCHES ? mergeSteps() : searchSteps();
+            whole = withChecksum((parts + "/" + "0".repeat(CHECKSUM_DIGITS)).getBytes(StandardCharsets.UTF_8));
             pending.clear();
         }
         return whole;
@@ -158,10 +184,18 @@ public final class CursorTracker {
         return numbers;
     }
 
-    private static String withChecksum(String text) {
+    /// @param text a cursor, whose checksum this method overwrites
+    private static String withChecksum(byte[] text) {
         CRC32C checksum = new CRC32C();
-        checksum.update(text.getBytes(StandardCharsets.UTF_8));
-        String digits = Long.toString(checksum.getValue(), Character.MAX_RADIX);
-        return text + "/" + "0".repeat(CHECKSUM_DIGITS - digits.length()) + digits;
+        checksum.update(text, 0, text.length - CHECKSUM_DIGITS - 1);
+        putDigits(text, text.length - CHECKSUM_DIGITS, text.length, checksum.getValue());
+        return new String(text, StandardCharsets.UTF_8);
+    }
+
+    private static void putDigits(byte[] text, int start, int end, long number) {
+        long rest = number;
+        for (int k = end - 1; k >= start; k--, rest /= Character.MAX_RADIX) {
+            text[k] = (byte) Character.forDigit((int) (rest % Character.MAX_RADIX), Character.MAX_RADIX);
+        }
     }
 }

@@ -5,7 +5,6 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.protocol.RecordBatch;
@@ -106,7 +105,7 @@ final class RecentEvents {
                 batch = next.join();
                 add(batch.records());
                 position.update(batch.startCursor());
-                batch.steps().map(ReadEvent::cursor).forEach(position::update);
+                batch.steps().forEach(each -> RecordBatch.pass(position, each, true));
             } while (!batch.isLast());
         }
     }
