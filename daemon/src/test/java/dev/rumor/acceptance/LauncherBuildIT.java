@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -11,6 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -226,6 +229,59 @@ class LauncherBuildIT {
         // The path of a checkout with a colon contains the number of the process.
         assertThat(javaArguments("-Xmx4g", command).replaceAll("/proc/\\d+", ""))
                 .startsWith(String.join(" ", printed).replaceAll("/proc/\\d+", "") + " -cp ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "read",
+                "tail --from start",
+                "export",
+                "import keys.json",
+                "backup -",
+                "broadcast",
+                "broadcast --file=lines --quiet",
+                "broadcast --json --topic news --file lines",
+                "broadcast --topic"
+            })
+    void aCommandThatCanTransferMuchGetsTheOptimisingCompilerUnlessTheUserObjects(String command) {
+        assertThat(javaArguments("-XX:TieredStopAtLevel=2", command.split(" ")))
+                .containsSubsequence("TieredStopAtLevel=4", "GHASH", "TieredStopAtLevel=2")
+                .endsWith(command);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get read",
+                "watch",
+                "tail --exec true",
+                "tail --exec=true",
+                "broadcast hello",
+                "broadcast --topic news --quiet hello",
+                "broadcast --topic=news hello",
+                "broadcast -- --file"
+            })
+    void otherCommandsKeepTheQuickCompiler(String command) {
+        assertThat(javaArguments("", command.split(" ")))
+                .contains("TieredStopAtLevel=1")
+                .doesNotContain("TieredStopAtLevel=4");
+    }
+
+    /// The JVM ignores an option for an unknown method, so another JDK could make TLS slow without an error.
+    @ParameterizedTest
+    @ValueSource(strings = {"daemon", "read"})
+    void theJdkHasTheMethodsThatAreCompiledEarly(String command) throws ClassNotFoundException {
+        List<MatchResult> methods = Pattern.compile("CompileThresholdScaling,([\\w.]+)::(\\w+),")
+                .matcher(javaArguments("", command))
+                .results()
+                .toList();
+        assertThat(methods).isNotEmpty();
+        for (MatchResult each : methods) {
+            assertThat(Class.forName(each.group(1)).getDeclaredMethods())
+                    .extracting(Method::getName)
+                    .contains(each.group(2));
+        }
     }
 
     @Test
