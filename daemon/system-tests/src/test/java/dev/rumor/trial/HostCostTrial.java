@@ -1,7 +1,5 @@
 package dev.rumor.trial;
 
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.MedianAndRange;
@@ -100,25 +98,11 @@ final class HostCostTrial implements Callable<Integer> {
 
     private static Processes processes(Path launcher, Path directory) throws IOException {
         Files.createDirectory(directory);
-        Path installed = install(launcher.toAbsolutePath(), directory.resolve("program"));
+        Path installed = ReleaseLayout.install(launcher.toAbsolutePath(), directory.resolve("program"));
         List<String> rumor = List.of("env", "RUMOR_DATA_DIR=" + directory.resolve("n1"), installed.toString());
         Processes processes = new Processes(rumor, directory);
         Runtime.getRuntime().addShutdownHook(new Thread(processes::close));
         return processes;
-    }
-
-    /// Gives a checkout the layout of a release. Otherwise, each command would first search for changed sources.
-    private static Path install(Path launcher, Path directory) throws IOException {
-        if (!Files.exists(launcher.resolveSibling("pom.xml"))) {
-            return launcher;
-        }
-        Files.createDirectory(directory);
-        try (Stream<Path> built = Files.list(launcher.resolveSibling("daemon/target"))) {
-            for (Path each : built.toList()) {
-                Files.createSymbolicLink(directory.resolve(each.getFileName()), each);
-            }
-        }
-        return Files.copy(launcher, directory.resolve("rumor"), REPLACE_EXISTING, COPY_ATTRIBUTES);
     }
 
     private static double compareMemory(String when, Host current, Host earlier)

@@ -1,6 +1,7 @@
 package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.broadcasts.BroadcastTrial;
 import dev.rumor.trial.consul.ConsulTrial;
 import dev.rumor.trial.consumers.ConsumerRateTrial;
 import dev.rumor.trial.consumers.HandledWaitTrial;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
             CatchUpTrial.class,
             ThroughputTrial.class,
             PeersTrial.class,
+            BroadcastTrial.class,
             ConsulTrial.class,
             ConsumerRateTrial.class,
             HandledWaitTrial.class,

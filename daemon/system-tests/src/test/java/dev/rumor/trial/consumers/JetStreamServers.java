@@ -1,9 +1,12 @@
 package dev.rumor.trial.consumers;
 
+import static dev.rumor.trial.JetStreamCluster.REPLICAS;
+import static dev.rumor.trial.JetStreamCluster.STREAM;
+import static dev.rumor.trial.JetStreamCluster.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.trial.JetStreamCluster;
 import dev.rumor.bench.Processes;
 import dev.rumor.node.TestTimeout;
 import io.nats.client.Connection;
@@ -20,38 +23,24 @@ import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.DeliverPolicy;
 import io.nats.client.api.PublishAck;
-import io.nats.client.api.Replica;
-import io.nats.client.api.StorageType;
-import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /// Three servers of NATS JetStream, without TLS. The stream and each durable consumer have three replicas in files.
 /// The clients use the leader of the stream or consumer, which saves NATS one hop.
 final class JetStreamServers implements Servers {
 
-    private static final String STREAM = "bench";
-    private static final String SUBJECT = "t";
-    private static final int REPLICAS = 3;
-
-    /// The default size of the log of Rumor.
-    private static final long MAX_BYTES = 256 << 20;
-
     /// Stays below the number of outgoing messages that the client can queue.
     private static final int MAX_UNCONFIRMED = 4_000;
 
     private final int batch;
-    private final Map<String, String> urls = new HashMap<>();
 
     /// By the name of the server.
     private final Map<String, Connection> connections = new HashMap<>();
@@ -62,51 +51,15 @@ final class JetStreamServers implements Servers {
     /// @param batch the number of records that a consumer pulls at once
     JetStreamServers(Processes processes, Path program, int batch) throws IOException, InterruptedException {
         this.batch = batch;
-        start(processes, program);
-        for (String name : urls.keySet()) {
-            connections.put(name, await(name).ignoreExceptions().until(() -> Nats.connect(urls.get(name)), _ -> true));
+        JetStreamCluster cluster = JetStreamCluster.start(processes, program, false);
+        for (Map.Entry<String, String> each : cluster.urls().entrySet()) {
+            connections.put(each.getKey(), Nats.connect(each.getValue()));
         }
-        StreamConfiguration stream = StreamConfiguration.builder()
-                .name(STREAM)
-                .subjects(SUBJECT)
-                .storageType(StorageType.File)
-                .replicas(REPLICAS)
-                .maxBytes(MAX_BYTES)
-                .build();
-        ClusterInfo cluster = await("the stream")
-                .ignoreExceptions()
-                .until(() -> any().jetStreamManagement().addStream(stream).getClusterInfo(), this::isReplicated);
-        writing = Nats.connect(urls.get(cluster.getLeader()));
-    }
-
-    private void start(Processes processes, Path program) throws IOException {
-        List<Integer> ports = DaemonProcess.freePorts(2 * REPLICAS);
-        String routes = ports.stream().skip(REPLICAS).map(JetStreamServers::url).collect(Collectors.joining(","));
-        for (int k = 0; k < REPLICAS; k++) {
-            String name = "nats" + (k + 1);
-            urls.put(name, url(ports.get(k)));
-            processes.start(
-                    List.of(program.toString(), "--jetstream", "--addr=127.0.0.1", "--cluster_name=bench"),
-                    Redirect.DISCARD,
-                    "--name=" + name,
-                    "--port=" + ports.get(k),
-                    "--store_dir=" + processes.directory().resolve(name),
-                    "--cluster=" + url(ports.get(REPLICAS + k)),
-                    "--routes=" + routes);
-        }
-    }
-
-    private static String url(int port) {
-        return "nats://127.0.0.1:" + port;
+        writing = Nats.connect(cluster.urls().firstEntry().getValue());
     }
 
     private Connection any() {
         return connections.get("nats1");
-    }
-
-    private boolean isReplicated(ClusterInfo cluster) {
-        return connections.containsKey(cluster.getLeader())
-                && cluster.getReplicas().stream().filter(Replica::isCurrent).count() == REPLICAS - 1;
     }
 
     String version() {
@@ -148,7 +101,7 @@ final class JetStreamServers implements Servers {
                         .build());
         ClusterInfo cluster = await(name)
                 .ignoreExceptions()
-                .until(() -> created.getConsumerInfo().getClusterInfo(), this::isReplicated);
+                .until(() -> created.getConsumerInfo().getClusterInfo(), JetStreamCluster::isReplicated);
         ConsumerContext consumer = connections.get(cluster.getLeader()).getConsumerContext(STREAM, name);
         return new Reading() {
             @Override

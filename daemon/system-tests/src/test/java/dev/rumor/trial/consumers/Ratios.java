@@ -4,11 +4,11 @@ import dev.rumor.bench.MedianAndRange;
 import java.util.stream.IntStream;
 
 /// Compares the figures of the same rounds.
-final class Ratios {
+public final class Ratios {
 
     private Ratios() {}
 
-    static MedianAndRange of(double[] figures, double[] baseline) {
+    public static MedianAndRange of(double[] figures, double[] baseline) {
         return MedianAndRange.of(IntStream.range(0, figures.length)
                 .mapToDouble(k -> figures[k] / baseline[k])
                 .toArray());

@@ -1,15 +1,12 @@
 package dev.rumor.trial.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.rumor.trial.SecuredDaemons;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.Address;
-import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.Credentials;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordConsumer;
@@ -17,11 +14,8 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.Subscription;
 import dev.rumor.client.Wait;
 import dev.rumor.node.TestTimeout;
-import dev.rumor.trial.AdminFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,27 +37,9 @@ final class RumorServers implements Servers {
     private final RumorClient reading;
 
     RumorServers(Processes processes) throws IOException {
-        Path directory = processes.directory();
-        AdminFiles files = AdminFiles.create(directory);
-        Map<String, String> settings = new HashMap<>(files.settings());
-        settings.put("listen", "127.0.0.1:0");
-        List<Address> addresses = new ArrayList<>();
-        for (String name : List.of("n1", "n2", "n3")) {
-            settings.putAll(
-                    Map.of("name", name, "data-dir", directory.resolve(name).toString()));
-            addresses.add(processes.startDaemon(settings).address());
-            settings.putIfAbsent("seeds", addresses.getFirst().toString());
-        }
-        ConnectOptions options = new ConnectOptions(TestTimeout.LIMIT, Credentials.token(files.token()));
-        writing = RumorClient.connect(addresses.getFirst(), options);
-        reading = RumorClient.connect(addresses.getLast(), options);
-        await("three active members").until(() -> countActive(writing) == 3 && countActive(reading) == 3);
-    }
-
-    private static long countActive(RumorClient client) {
-        return client.members().stream()
-                .filter(each -> each.state().equals("active"))
-                .count();
+        SecuredDaemons daemons = SecuredDaemons.start(processes, Map.of());
+        writing = daemons.connect(daemons.all().getFirst());
+        reading = daemons.connect(daemons.all().getLast());
     }
 
     @Override
