@@ -1,7 +1,5 @@
 package dev.rumor.trial;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.rumor.bench.Processes;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(name = "flood", description = "Check that publishers at full speed leave no member behind.")
 final class FloodTrial implements Callable<Integer> {
 
-    private static final int DAEMONS = 3;
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
     private static final int BATCH = 64;
     private static final double MAX_BYTES_PER_PAYLOAD_BYTE = 1.1;
 
@@ -45,7 +43,7 @@ final class FloodTrial implements Callable<Integer> {
     private int payload = 1_024;
 
     @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A setting, such as retain-bytes=16MiB.")
-    private Map<String, String> extraSettings = new HashMap<>();
+    private Map<String, String> settings = new HashMap<>();
 
     @Option(names = "--launcher", paramLabel = "FILE", description = "Run the daemons of another build.")
     private Path launcher = Path.of("rumor");
@@ -59,9 +57,10 @@ final class FloodTrial implements Callable<Integer> {
                         new Processes(List.of(launcher.toAbsolutePath().toString()), scratch.path());
                 ExecutorService threads = Executors.newCachedThreadPool()) {
             System.out.println(MachineDescription.of(scratch.path()));
-            AdminFiles files = AdminFiles.create(scratch.path());
-            List<Processes.Daemon> daemons = start(processes, files);
-            ConnectOptions options = new ConnectOptions(Duration.ofSeconds(10), Credentials.token(files.token()));
+            settings.putAll(Map.of("http", "127.0.0.1:0", "metrics-open", "true"));
+            SecuredDaemons cluster = SecuredDaemons.start(processes, settings);
+            List<Processes.Daemon> daemons = cluster.all();
+            ConnectOptions options = new ConnectOptions(CLIENT_TIMEOUT, Credentials.token(cluster.files().token()));
             List<Future<Long>> publishers = new ArrayList<>();
             for (Processes.Daemon daemon : daemons) {
                 publishers.add(threads.submit(() -> publish(daemon, options)));
@@ -82,29 +81,10 @@ final class FloodTrial implements Callable<Integer> {
         }
     }
 
-    private List<Processes.Daemon> start(Processes processes, AdminFiles files) throws IOException {
-        Map<String, String> settings = new HashMap<>(files.settings());
-        settings.putAll(Map.of("listen", "127.0.0.1:0", "http", "127.0.0.1:0", "metrics-open", "true"));
-        settings.putAll(extraSettings);
-        List<Processes.Daemon> daemons = new ArrayList<>();
-        for (int k = 1; k <= DAEMONS; k++) {
-            settings.put("name", "n" + k);
-            settings.put("data-dir", processes.directory().resolve("n" + k).toString());
-            daemons.add(processes.startDaemon(settings));
-            settings.putIfAbsent("seeds", daemons.getFirst().address().toString());
-        }
-        return daemons;
-    }
-
     /// Returns the number of records, when all members have passed them.
     private long publish(Processes.Daemon daemon, ConnectOptions options) {
         List<byte[]> batch = Collections.nCopies(BATCH, new byte[payload]);
         try (RumorClient client = RumorClient.connect(daemon.address(), options)) {
-            await("all members")
-                    .until(() -> client.members().stream()
-                                    .filter(each -> each.state().equals("active"))
-                                    .count()
-                            == DAEMONS);
             ArrayDeque<CompletableFuture<?>> pending = new ArrayDeque<>();
             long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
             long records = 0;
@@ -135,7 +115,7 @@ final class FloodTrial implements Callable<Integer> {
             early += metric(daemon, "rumor_log_trimmed_early_total");
             sent += metric(daemon, "rumor_frame_bytes_total", "direction=\"out\"");
         }
-        double perByte = sent / total / payload / (DAEMONS - 1);
+        double perByte = sent / total / payload / (daemons.size() - 1);
         System.out.printf("records/s: %,d; records of each publisher: %s%n", total / seconds, records);
         System.out.printf("longest wait for an acknowledgement: %.0f ms%n", longestWaitNanos.get() / 1e6);
         System.out.printf("gaps: %.0f; early deletions: %.0f%n", gaps, early);
