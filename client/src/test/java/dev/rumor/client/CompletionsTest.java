@@ -75,7 +75,8 @@ class CompletionsTest {
                 .toList();
         for (int k = 0; k < all.size(); k++) {
             int next = k + 1;
-            all.get(k).completeAsync(() -> next == all.size() ? 1 : all.get(next).join() + 1, real);
+            all.get(k)
+                    .completeAsync(() -> next == all.size() ? 1 : all.get(next).join() + 1, real);
         }
         assertThat(all.get(0).join()).isEqualTo(50);
     }

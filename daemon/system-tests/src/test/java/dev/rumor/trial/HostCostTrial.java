@@ -1,6 +1,5 @@
 package dev.rumor.trial;
 
-
 import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Processes;

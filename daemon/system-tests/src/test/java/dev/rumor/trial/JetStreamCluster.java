@@ -55,7 +55,8 @@ public record JetStreamCluster(SequencedMap<String, String> urls, String version
                   %6$s
                 }
                 %6$s
-                """.formatted(name, ports.get(k), store, ports.get(REPLICAS + k), routes, tls));
+                """.formatted(
+                            name, ports.get(k), store, ports.get(REPLICAS + k), routes, tls));
             processes.start(List.of(program.toString()), Redirect.DISCARD, "--config=" + config);
         }
         return addStream(urls);

@@ -46,10 +46,10 @@ public final class BroadcastTrial implements Callable<Integer> {
     private Optional<Path> release = Optional.empty();
 
     @Option(names = "--rounds", paramLabel = "N", description = "Number of measured rounds (${DEFAULT-VALUE}).")
-    private int rounds = 5;
+    private int rounds = 3;
 
     @Option(names = "--warm-up", paramLabel = "N", description = "Rounds of each load before them (${DEFAULT-VALUE}).")
-    private int warmUpRounds = 3;
+    private int warmUpRounds = 4;
 
     @Option(names = "--millis", paramLabel = "N", description = "Duration of a load in a round (${DEFAULT-VALUE}).")
     private int millis = 1_500;
@@ -72,7 +72,9 @@ public final class BroadcastTrial implements Callable<Integer> {
             return duration -> {
                 // JetStream does not sync, so the next system would wait for the disk while it writes those records.
                 processes.run(List.of("sync"), "-f", processes.directory().toString());
-                load.outputWriter(UTF_8).append(row + " " + duration.toMillis() + "\n").flush();
+                load.outputWriter(UTF_8)
+                        .append(row + " " + duration.toMillis() + "\n")
+                        .flush();
                 String figure = load.inputReader(UTF_8).readLine();
                 if (figure == null) {
                     throw new IOException(name + " has failed in " + row + ": " + processes.lastError(load));
@@ -93,7 +95,8 @@ public final class BroadcastTrial implements Callable<Integer> {
                 List<Column> columns = new ArrayList<>();
                 columns.add(startRumor("Rumor", _ -> true, launcher, scratch.path()));
                 if (release.isPresent()) {
-                    columns.add(startRumor("Release", Row::isForRelease, release.get().resolve("rumor"), scratch.path()));
+                    columns.add(startRumor(
+                            "Release", Row::isForRelease, release.get().resolve("rumor"), scratch.path()));
                 }
                 if (rows.stream().anyMatch(Row::isForJetStream)) {
                     columns.add(startJetStream(scratch.path()));
@@ -116,7 +119,8 @@ public final class BroadcastTrial implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), release.get() + " does not contain the launcher rumor");
         }
         if (rounds < 1 || millis < 1 || warmUpRounds < 0) {
-            throw new ParameterException(spec.commandLine(), "--rounds and --millis must be at least 1, and --warm-up 0");
+            throw new ParameterException(
+                    spec.commandLine(), "--rounds and --millis must be at least 1, and --warm-up 0");
         }
     }
 
@@ -159,7 +163,10 @@ public final class BroadcastTrial implements Callable<Integer> {
 
     private void report(List<Column> columns) throws Exception {
         // All loads come before the first figure, because the daemons compile for longer than the rounds of one row.
-        for (Row row : rows.stream().map(each -> each.isCommand() ? Row.JAVA_1K : each).distinct().toList()) {
+        for (Row row : rows.stream()
+                .map(each -> each.isCommand() ? Row.JAVA_1K : each)
+                .distinct()
+                .toList()) {
             measure(columns, row, warmUpRounds);
         }
         out().printf("Median (range) of %d rounds. Each ratio compares the figures of one round.%n%n", rounds);

@@ -44,7 +44,8 @@ final class Commands {
         try {
             long start = System.nanoTime();
             switch (row) {
-                case SHORT_SEND -> run(null, "broadcast", Files.readString(input).strip());
+                case SHORT_SEND ->
+                    run(null, "broadcast", Files.readString(input).strip());
                 case SEND_INPUT -> run(input, "broadcast");
                 default -> run(null, "broadcast", "--file", input.toString());
             }

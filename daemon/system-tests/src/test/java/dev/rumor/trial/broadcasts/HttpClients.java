@@ -63,7 +63,8 @@ final class HttpClients extends Clients {
         deliveries.startThread(() -> {
             for (String rest = ""; ; readLine(in)) {
                 byte[] chunk = new byte[Integer.parseInt(readLine(in), 16)];
-                rest = deliver(rest + new String(chunk, 0, in.readNBytes(chunk, 0, chunk.length), ISO_8859_1), subscriber);
+                rest = deliver(
+                        rest + new String(chunk, 0, in.readNBytes(chunk, 0, chunk.length), ISO_8859_1), subscriber);
             }
         });
     }

@@ -48,8 +48,8 @@ final class JetStreamClients extends Clients {
                             false,
                             ordered);
             // Otherwise, the server would keep the consumer during the next measurements.
-            open.addFirst(() ->
-                    connection.jetStreamManagement(patient).deleteConsumer(STREAM, records.getConsumerName()));
+            open.addFirst(
+                    () -> connection.jetStreamManagement(patient).deleteConsumer(STREAM, records.getConsumerName()));
         }
     }
 

@@ -6,9 +6,9 @@ import static dev.rumor.trial.JetStreamCluster.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.trial.JetStreamCluster;
 import dev.rumor.bench.Processes;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.JetStreamCluster;
 import io.nats.client.Connection;
 import io.nats.client.ConsumeOptions;
 import io.nats.client.ConsumerContext;

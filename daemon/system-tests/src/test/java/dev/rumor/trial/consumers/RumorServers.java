@@ -2,7 +2,6 @@ package dev.rumor.trial.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.trial.SecuredDaemons;
 import dev.rumor.bench.Processes;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ConsumerOptions;
@@ -14,6 +13,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.Subscription;
 import dev.rumor.client.Wait;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.SecuredDaemons;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
