@@ -60,7 +60,8 @@ final class FloodTrial implements Callable<Integer> {
             settings.putAll(Map.of("http", "127.0.0.1:0", "metrics-open", "true"));
             SecuredDaemons cluster = SecuredDaemons.start(processes, settings);
             List<Processes.Daemon> daemons = cluster.all();
-            ConnectOptions options = new ConnectOptions(CLIENT_TIMEOUT, Credentials.token(cluster.files().token()));
+            ConnectOptions options = new ConnectOptions(
+                    CLIENT_TIMEOUT, Credentials.token(cluster.files().token()));
             List<Future<Long>> publishers = new ArrayList<>();
             for (Processes.Daemon daemon : daemons) {
                 publishers.add(threads.submit(() -> publish(daemon, options)));

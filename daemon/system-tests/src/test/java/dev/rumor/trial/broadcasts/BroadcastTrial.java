@@ -49,7 +49,7 @@ public final class BroadcastTrial implements Callable<Integer> {
     private int rounds = 3;
 
     @Option(names = "--warm-up", paramLabel = "N", description = "Rounds of each load before them (${DEFAULT-VALUE}).")
-    private int warmUpRounds = 4;
+    private int warmUpRounds = 8;
 
     @Option(names = "--millis", paramLabel = "N", description = "Duration of a load in a round (${DEFAULT-VALUE}).")
     private int millis = 1_500;
@@ -167,7 +167,9 @@ public final class BroadcastTrial implements Callable<Integer> {
                 .map(each -> each.isCommand() ? Row.JAVA_1K : each)
                 .distinct()
                 .toList()) {
-            measure(columns, row, warmUpRounds);
+            // JetStream gets the same load in each of its rows, and needs it only once.
+            boolean isRepeated = row.kind != Row.Kind.JAVA && rows.contains(Row.JAVA_64);
+            measure(isRepeated ? columns.subList(0, release.isPresent() ? 2 : 1) : columns, row, warmUpRounds);
         }
         out().printf("Median (range) of %d rounds. Each ratio compares the figures of one round.%n%n", rounds);
         out().print("| Measurement | Rumor |");

@@ -23,7 +23,10 @@ import java.util.StringJoiner;
 final class HttpClients extends Clients {
 
     private static final int CONNECTIONS = 32;
-    private static final int BATCH = 256;
+
+    /// The Java clients of Rumor and of JetStream have as many records in flight.
+    private static final int BATCH = 1_024;
+
     private static final String PAYLOAD = "\"payload\":\"";
 
     private final Queue<LoadConnection> idle = new ArrayDeque<>();
