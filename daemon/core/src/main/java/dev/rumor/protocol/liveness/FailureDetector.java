@@ -54,6 +54,7 @@ public final class FailureDetector implements Reachability {
     private final Inquiries inquiries;
     private final FailedContacts failures;
     private final Challenges challenges;
+    private final long slowStartUntil;
 
     /// The peers whose watches have gone up since the last [#run].
     private final List<Peer> newNeighbours = new ArrayList<>();
@@ -110,6 +111,7 @@ public final class FailureDetector implements Reachability {
         this.reports = new ReportExchange(self, clock, timing, overload, network, graph, sender, random);
         this.inquiries = new Inquiries(clock, timing, network, graph, watches, sender);
         this.challenges = new Challenges(clock, timing, graph);
+        slowStartUntil = clock.now() + timing.slowStart();
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
         nextRound = beatAfter(clock.now());
         nextSweep = clock.now() + timing.timeout();
@@ -367,7 +369,7 @@ public final class FailureDetector implements Reachability {
     private void beat() {
         watches.beatAll();
         if (overload.delaysStart() && !watches.reachesNearlyAll()) {
-            verdicts.awaitUnreached();
+            verdicts.awaitUnreached(Math.min(clock.now() + timing.suspicionInDoubt(), slowStartUntil));
         }
         boolean usesOffers = network.usesOffers();
         wasInformed = wasInformed || usesOffers && isInformed();

@@ -51,9 +51,6 @@ public final class Verdicts {
         /// Its place in the order of [Verdicts#missing].
         private final long number;
 
-        /// Unlike [#unreachableAt], it does not move when this node is late.
-        private final long suspectedAt;
-
         private State state = State.SUSPECTED;
         private Cause cause;
         private long unreachableAt;
@@ -69,7 +66,6 @@ public final class Verdicts {
             this.member = member;
             this.number = number;
             this.cause = cause;
-            this.suspectedAt = unreachableAt;
             this.unreachableAt = unreachableAt;
             this.deadline = deadline;
         }
@@ -194,11 +190,10 @@ public final class Verdicts {
 
     /// Gives the members that this process has never reached more time. A slow fleet postpones its first reports, see
     /// [ReportSchedule], so their lack is no evidence.
-    void awaitUnreached() {
+    void awaitUnreached(long until) {
         for (Missing each : withDeadline) {
             if (each.state == State.SUSPECTED && each.cause == Cause.NEVER_REACHED && each.deadline > clock.now()) {
-                long end = Math.min(clock.now() + timing.suspicionInDoubt(), each.suspectedAt + timing.slowStart());
-                setDeadline(each, Math.max(each.deadline, end));
+                setDeadline(each, Math.max(each.deadline, until));
             }
         }
     }

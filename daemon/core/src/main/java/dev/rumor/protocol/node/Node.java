@@ -183,7 +183,11 @@ public final class Node implements Links.Listener, Routing.Listener {
                         routes,
                         new EntryVerifier(context, settings, membership, presence, links, logs, routes, disputes))
                 : Verifier.NONE;
-        this.timed = Timed.inOrder(
+        this.timed = componentsWithAlarms();
+    }
+
+    private Timed componentsWithAlarms() {
+        return Timed.inOrder(
                 directory,
                 links,
                 claims,

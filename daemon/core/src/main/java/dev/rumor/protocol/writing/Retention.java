@@ -158,8 +158,9 @@ public final class Retention implements Timed {
         List<Effect.Removable> removable = removable(this::removableWhenFull);
         progressAt = removable.equals(lastRemovable) ? progressAt : context.now();
         lastRemovable = removable;
-        boolean isOver = context.now() >= graceUntil;
-        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4 || isOver && areCatchingUp()) {
+        boolean isRenewed = context.now() >= graceUntil && areCatchingUp();
+        progressAt = isRenewed ? context.now() : progressAt;
+        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4 || isRenewed) {
             graceUntil = context.now() + GRACE_NANOS;
             freedBeforeGrace = freedBytes;
             awaited.clear();
@@ -183,8 +184,7 @@ public final class Retention implements Timed {
         trim(early, removable, limits.maxBytes() - 2 * reserve());
     }
 
-    /// Whether the members have stored more of each log during the grace, and the writers can continue to wait for
-    /// them.
+    /// Whether the members have stored more of each log during the grace, and the writers can still wait for them.
     /// The host frees only whole files, so a slow member can make progress for a long time without any effect.
     private boolean areCatchingUp() {
         return !awaited.isEmpty()
@@ -205,7 +205,8 @@ public final class Retention implements Timed {
     }
 
     private long storedWithoutFaulty(OriginLog log) {
-        return Math.max(committed(log), waitsForAll() ? 0 : log.commits().withoutSmallFor(membership.activeHash()));
+        boolean counts = membership.hasFaulty() && !waitsForAll();
+        return Math.max(committed(log), counts ? log.commits().withoutSmallFor(membership.activeHash()) : 0);
     }
 
     /// The number of active members that this node cannot reach.
@@ -239,7 +240,7 @@ public final class Retention implements Timed {
         return freedBytes;
     }
 
-    /// When records were last removed, or have become removable in a full log.
+    /// When records were last removed, have become removable in a full log, or the members have renewed their grace.
     long progressAt() {
         return progressAt;
     }

@@ -46,7 +46,6 @@ public final class WriteWindow {
     /// The last record that all working members had stored at the last [#update].
     private long confirmed;
 
-    private long unreachableMembers;
     private long progressAt;
 
     private long alarm = Context.NEVER;
@@ -55,7 +54,8 @@ public final class WriteWindow {
         this.context = context;
         this.membership = membership;
         this.unreachable = unreachable;
-        this.size = Math.max(1, settings.retention().maxBytes() / WINDOWS_PER_LOG);
+        long share = Math.max(1, settings.retention().maxBytes() / WINDOWS_PER_LOG);
+        this.size = settings.hasConnections() ? share : Long.MAX_VALUE; // without connections, there are no receipts
         this.markBytes = Math.max(1, size / MARKS_PER_WINDOW);
         this.keepsRecordsForAll = settings.retention().whenFull() == Settings.WhenFull.REFUSE;
     }
@@ -76,14 +76,11 @@ public final class WriteWindow {
         if (missing > 0 || membership.hasFaulty()) {
             upTo = Math.max(upTo, own.commits().withoutSmallFor(membership.activeHash()));
         }
-        if (upTo > confirmed || missing != unreachableMembers) {
-            progressAt = context.now();
-        }
+        progressAt = upTo > confirmed ? context.now() : progressAt;
         // Nobody counts the receipts of the working members then, see ReceiptCollector.
         boolean isUnknown = missing > 0 && (keepsRecordsForAll || 2 * missing >= membership.activeMembers());
         usedBytes = isUnknown ? 0 : usedAfter(upTo);
         confirmed = upTo;
-        unreachableMembers = missing;
         Long oldest = marks.floorKey(Math.max(own.commits().upTo(), own.begin().number()));
         if (oldest != null) {
             marks.headMap(oldest).clear();

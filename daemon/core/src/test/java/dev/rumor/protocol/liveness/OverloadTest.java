@@ -142,13 +142,20 @@ class OverloadTest {
     void aNodeThatStartsWithASlowFleetWaitsUpToTwoMinutesForMembersThatItHasNotReached() {
         ScriptedCluster cluster = startBesideSlowNeighbour(30);
 
-        cluster.run(ofSeconds(120));
+        cluster.run(ofSeconds(119));
 
         assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
 
-        cluster.run(ofSeconds(6));
+        cluster.run(ofSeconds(2));
 
         assertThat(cluster.verdicts.isAbsent(DISTANT)).isTrue();
+
+        cluster.verdicts.linked(DISTANT);
+        cluster.run(ofSeconds(5));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT))
+                .as("after a later handshake")
+                .isTrue();
     }
 
     @Test

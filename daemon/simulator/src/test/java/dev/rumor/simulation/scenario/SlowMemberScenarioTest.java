@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Writers that are faster than a member.
 @Tag("simulations")
@@ -97,8 +98,7 @@ class SlowMemberScenarioTest {
         }
     }
 
-    @Test
-    void aSlowMemberThatReturnsToAnAlmostFullLogLosesNothing() {
+    private void returnToAlmostFullLog() {
         start(3, MESH);
         cluster.host(2).powerOff();
         cluster.run(20);
@@ -108,6 +108,26 @@ class SlowMemberScenarioTest {
         limitLastHost(150_000);
         cluster.host(2).start();
         cluster.run(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 21, 22, 40, 41, 42})
+    void noWriteIsRefusedIfASlowMemberGetsStuckInAFullLog(int seconds) {
+        returnToAlmostFullLog();
+        write(2, 8, seconds);
+        for (int k = 0; k < 2; k++) {
+            cluster.host(2).handle(new Event.ChangesPending(cluster.host(k).origin(), 1, Long.MAX_VALUE));
+        }
+
+        write(2, 8, 15);
+
+        assertThat(Duration.ofNanos(longestWait)).isLessThan(Duration.ofSeconds(8));
+        assertThat(cluster.effects(Effect.Warn.class)).isNotEmpty();
+    }
+
+    @Test
+    void aSlowMemberThatReturnsToAnAlmostFullLogLosesNothing() {
+        returnToAlmostFullLog();
 
         write(2, 8, 100);
         limitLastHost(0);
