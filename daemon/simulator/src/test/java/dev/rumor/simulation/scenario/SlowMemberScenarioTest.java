@@ -102,8 +102,8 @@ class SlowMemberScenarioTest {
         start(3, MESH);
         cluster.host(2).powerOff();
         cluster.run(20);
-        while (acknowledgedBytes < LOG_BYTES * 11L / 16) {
-            write(2, 4, 1);
+        while (acknowledgedBytes < LOG_BYTES * 49L / 64) {
+            write(2, 1, 1);
         }
         limitLastHost(150_000);
         cluster.host(2).start();
@@ -111,7 +111,7 @@ class SlowMemberScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {20, 21, 22, 40, 41, 42})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void noWriteIsRefusedIfASlowMemberGetsStuckInAFullLog(int seconds) {
         returnToAlmostFullLog();
         write(2, 8, seconds);
