@@ -60,14 +60,14 @@ public final class MaelstromProcess {
     }
 
     private void processLines(LineQueue lines) throws InterruptedException {
-        Backlog backlog = new Backlog(host);
+        InputDelays delays = new InputDelays(host);
         while (!lines.hasEnded()) {
-            LineQueue.Line line = lines.poll(backlog.nextTurn() - now(), TimeUnit.NANOSECONDS);
+            LineQueue.Line line = lines.poll(delays.nextTurn() - now(), TimeUnit.NANOSECONDS);
             if (line == null) {
-                backlog.idle(now());
+                delays.idle(now());
             } else {
                 // The warm-up does not count as a delay, because Maelstrom's clients start after it.
-                backlog.receive(line.text(), Math.max(0, line.nanos() - startedAt), now());
+                delays.receive(line.text(), Math.max(0, line.nanos() - startedAt), now());
             }
         }
         host.stop(now());

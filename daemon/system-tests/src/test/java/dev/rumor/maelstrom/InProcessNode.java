@@ -24,7 +24,7 @@ public final class InProcessNode implements NodeUnderTest {
     private final MaelstromHost.Options options;
     private final long seed;
     private final List<LineQueue.Line> lines = new LinkedList<>();
-    private Backlog backlog;
+    private InputDelays delays;
     private Environment environment;
     private long alarm = Long.MAX_VALUE;
     private double cpuShare = 1;
@@ -51,7 +51,7 @@ public final class InProcessNode implements NodeUnderTest {
     @Override
     public void start(Environment newEnvironment) {
         environment = newEnvironment;
-        backlog = new Backlog(new MaelstromHost(options, WALL_MILLIS, this::countingNode, this::send, line -> {}));
+        delays = new InputDelays(new MaelstromHost(options, WALL_MILLIS, this::countingNode, this::send, line -> {}));
         environment.started();
     }
 
@@ -93,17 +93,17 @@ public final class InProcessNode implements NodeUnderTest {
             return;
         }
         long now = environment.now();
-        while (now >= busyUntil && (!lines.isEmpty() || now >= backlog.nextTurn())) {
+        while (now >= busyUntil && (!lines.isEmpty() || now >= delays.nextTurn())) {
             steps = 1;
             if (lines.isEmpty()) {
-                backlog.idle(now);
+                delays.idle(now);
             } else {
                 LineQueue.Line line = lines.removeFirst();
-                backlog.receive(line.text(), line.nanos(), now);
+                delays.receive(line.text(), line.nanos(), now);
             }
             busyUntil = now + (cpuShare == 1 ? 0 : (long) (steps * STEP_NANOS / cpuShare));
         }
-        long next = lines.isEmpty() ? Math.max(busyUntil, backlog.nextTurn()) : busyUntil;
+        long next = lines.isEmpty() ? Math.max(busyUntil, delays.nextTurn()) : busyUntil;
         if (next != alarm) {
             alarm = next;
             environment.after(Duration.ofNanos(next - now), () -> {

@@ -49,10 +49,10 @@ import dev.rumor.protocol.trust.MessageVerifier;
 import dev.rumor.protocol.writing.ClosedLogs;
 import dev.rumor.protocol.writing.Departures;
 import dev.rumor.protocol.writing.DiskHealth;
+import dev.rumor.protocol.writing.LagWindow;
 import dev.rumor.protocol.writing.Publisher;
 import dev.rumor.protocol.writing.Retention;
 import dev.rumor.protocol.writing.WriteThrottle;
-import dev.rumor.protocol.writing.WriteWindow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -158,7 +158,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
-        WriteWindow window = new WriteWindow(context, settings, membership, liveness::unreachable);
+        LagWindow window = new LagWindow(context, settings, membership, liveness::unreachable);
         this.publisher = new Publisher(
                 context,
                 settings,

@@ -332,7 +332,7 @@ final class ReceiptCollector implements Timed {
         if (membership.hasFaulty() && (allowsGaps || !membership.hasDiskFault())) {
             evaluateWithoutSmall(log, Collections.emptySet());
         }
-        // The origin can wait for the members that remain, see WriteWindow.
+        // The origin can wait for the members that remain, see LagWindow.
         if (allowsGaps && log.demand().isRecentlyUrgent(context.now())) {
             List<Member> missing = unreachable.get();
             if (!missing.isEmpty()) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 ///
 /// One run is written at a time. Records that arrive in the meantime form the next run, so that a slow disk
 /// leads to larger runs and not to a longer queue of writes. Records also wait for slow members and for room in
-/// the log, see [WriteWindow] and [WriteThrottle].
+/// the log, see [LagWindow] and [WriteThrottle].
 public final class Publisher implements Timed {
 
     private static final int MAX_RUN_BYTES = 256 << 10;
@@ -52,7 +52,7 @@ public final class Publisher implements Timed {
     private final Directory directory;
     private final Logs logs;
     private final ReceiptTracker receipts;
-    private final WriteWindow window;
+    private final LagWindow window;
     private final WriteThrottle throttle;
     private final DiskHealth disk;
     private final Supplier<ClusterVersion> version;
@@ -81,7 +81,7 @@ public final class Publisher implements Timed {
             Directory directory,
             Logs logs,
             ReceiptTracker receipts,
-            WriteWindow window,
+            LagWindow window,
             WriteThrottle throttle,
             DiskHealth disk,
             Supplier<ClusterVersion> version,

@@ -48,7 +48,7 @@ public final class WriteThrottle {
     /// A log that is not full accepts a request of any size, because [Retention] would not make room for it.
     boolean admits(Origin own, long cost, long requestedAt) {
         long now = context.now();
-        boolean isOverdue = now >= requestedAt + WriteWindow.MAX_WAIT_NANOS && retention.allowsOverdue();
+        boolean isOverdue = now >= requestedAt + LagWindow.MAX_WAIT_NANOS && retention.allowsOverdue();
         if (!logs.isFull() || logs.hasRoom(cost) || hasTurn(own, cost) || isOverdue) {
             endWait();
             return true;

@@ -3,7 +3,7 @@
 /// | Class | Task |
 /// |---|---|
 /// | `Publisher` | writes the records of clients to the log |
-/// | `WriteWindow`, `WriteThrottle` | let them wait for slow members, and while the log is full |
+/// | `LagWindow`, `WriteThrottle` | let them wait for slow members, and while the log is full |
 /// | `DiskHealth` | notices a hanging log, and states a disk fault and the lag in the member list |
 /// | `Retention`, `ClosedLogs` | delete old records, and the logs of removed members |
 /// | `Departures` | hands the records over, and leaves the cluster |

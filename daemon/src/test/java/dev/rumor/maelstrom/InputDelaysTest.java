@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// A node that gets little CPU time. The times are in milliseconds.
-class BacklogTest {
+class InputDelaysTest {
 
     private static final long MILLISECOND = 1_000_000;
     private static final String PING = "{'type':'gossip','parts':[{'ping':{'number':1}}]}";
@@ -23,14 +23,14 @@ class BacklogTest {
 
     private final List<String> out = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
-    private final Backlog backlog = new Backlog(new MaelstromHost(
+    private final InputDelays delays = new InputDelays(new MaelstromHost(
             new MaelstromHost.Options(Optional.empty(), Duration.ZERO, Duration.ofSeconds(1), 3),
             1,
             settings -> new ProtocolNode(settings, new SplittableRandom(1)),
             out::add,
             log::add));
 
-    BacklogTest() {
+    InputDelaysTest() {
         receive("c0", "{'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1','n2']}", 0, 0);
     }
 
@@ -38,13 +38,13 @@ class BacklogTest {
     private String receive(String source, String body, long readAt, long now) {
         out.clear();
         String line = MaelstromCluster.line(source, "n1", body.replace('\'', '"'));
-        backlog.receive(line, readAt * MILLISECOND, now * MILLISECOND);
+        delays.receive(line, readAt * MILLISECOND, now * MILLISECOND);
         return String.join("\n", out);
     }
 
     private void idleUntil(long time) {
-        while (backlog.nextTurn() <= time * MILLISECOND) {
-            backlog.idle(backlog.nextTurn());
+        while (delays.nextTurn() <= time * MILLISECOND) {
+            delays.idle(delays.nextTurn());
         }
     }
 
@@ -84,7 +84,7 @@ class BacklogTest {
 
     @Test
     void onlyARequestThatStaysInTheQueueWaitsDuringTwoPauses() {
-        backlog.idle(3_000 * MILLISECOND);
+        delays.idle(3_000 * MILLISECOND);
         assertThat(receive("c1", BROADCAST, 3_000, 6_000)).isEmpty();
         assertThat(receive("c2", BROADCAST, 6_000, 6_000)).contains("broadcast_ok");
     }

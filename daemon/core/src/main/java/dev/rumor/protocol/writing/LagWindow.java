@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /// The window limits how much the lag of that member grows, not the lag itself. A member that returns with a large lag
 /// therefore delays no writer that is slower than half of its own speed.
 @NullMarked
-public final class WriteWindow {
+public final class LagWindow {
 
     /// The windows of ten writers fit into the part of a log that an early trim keeps.
     private static final int WINDOWS_PER_LOG = 16;
@@ -50,7 +50,7 @@ public final class WriteWindow {
 
     private long alarm = Context.NEVER;
 
-    public WriteWindow(Context context, Settings settings, Membership membership, Supplier<List<Member>> unreachable) {
+    public LagWindow(Context context, Settings settings, Membership membership, Supplier<List<Member>> unreachable) {
         this.context = context;
         this.membership = membership;
         this.unreachable = unreachable;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /// Passes lines and alarms to a host that can be late, and finds out how long each line has waited. It has no thread
 /// and no clock. All times are nanoseconds since time 0 of the host.
 @NullMarked
-final class Backlog {
+final class InputDelays {
 
     /// An idle process still takes a turn after this time, so that a longer time between two turns shows a pause.
     private static final long IDLE_NANOS = Duration.ofMillis(500).toNanos();
@@ -22,7 +22,7 @@ final class Backlog {
 
     private long lastTurn;
 
-    Backlog(MaelstromHost host) {
+    InputDelays(MaelstromHost host) {
         this.host = host;
     }
 
