@@ -2607,25 +2607,24 @@ components:
         handled_hosts: { type: integer, description: The hosts on which each consumer has handled it. }
         consumers:
           type: array
-          items: { $ref: "#/components/schemas/ConsumerResult" }
-      additionalProperties: false
-    ConsumerResult:
-      type: object
-      required: [host, name, state, description]
-      properties:
-        host:
-          description: >-
-            Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
-            this node's list of consumers, or that a topic of a batch has no consumer.
-          anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
-        name: { type: string }
-        state:
-          type: string
-          description: >-
-            handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
-            states.
-        description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
-        reply: { type: string, description: Only for a client that may read the topic. }
+          items:
+            type: object
+            required: [host, name, state, description]
+            properties:
+              host:
+                description: >-
+                  Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
+                  this node's list of consumers, or that a topic of a batch has no consumer.
+                anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
+              name: { type: string }
+              state:
+                type: string
+                description: >-
+                  handled, waiting, failing, stopped, failed, skipped, lost, removed or unknown. Later releases can add
+                  states.
+              description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
+              reply: { type: string, description: Only for a client that may read the topic. }
+            additionalProperties: false
       additionalProperties: false
     NewRecord:
       description: A record of a batch. It has either `payload` or `payload_base64`. A field with null counts as absent.
@@ -2657,7 +2656,7 @@ components:
         consumers:
           description: The worst result of each consumer. It has a reply only if the batch has one record.
           type: array
-          items: { $ref: "#/components/schemas/ConsumerResult" }
+          items: { $ref: "#/components/schemas/Handling/properties/consumers/items" }
       additionalProperties: false
     BroadcastResult:
       description: The second form applies to `wait=handled`.
