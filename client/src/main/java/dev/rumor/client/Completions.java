@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 /// Completes futures whose functions may block. To wake a thread for each future would cost more than its request, so
 /// a thread takes tasks until the queue is empty.
 ///
-/// While the queue has a task, a thread that runs no task has been called for it. So no task waits for another one.
-/// Only if the system cannot start a thread, the calling thread runs the tasks in their order.
+/// A thread calls another one before it starts a task, unless the queue is empty. So a task that blocks delays no
+/// other task. If the system cannot start a thread, the calling thread runs the tasks in their order.
 @NullMarked
 final class Completions implements Executor {
 

@@ -17,7 +17,7 @@ final class InputDelays {
 
     private final MaelstromHost host;
 
-    /// The start of each recent pause, by the time until which the lines of this pause are read.
+    /// The recent pauses. A line that is read before the key may have waited since the value, the start of the pause.
     private final TreeMap<Long, Long> pauses = new TreeMap<>();
 
     private long lastTurn;

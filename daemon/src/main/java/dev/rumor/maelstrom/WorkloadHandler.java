@@ -24,7 +24,7 @@ final class WorkloadHandler {
     private static final String OK = "_ok";
 
     /// Maelstrom replaces a client that has waited five seconds. If a node then sends a reply to the former client,
-    /// Maelstrom ignores all further output of this node. So no reply is better than a late one.
+    /// Maelstrom ignores all further output of this node. So the node does not reply after this time.
     private static final long MAX_WAIT_MILLIS = 4_000;
 
     private final Optional<Workload> configured;
@@ -38,8 +38,8 @@ final class WorkloadHandler {
     /// Requests that another node must answer.
     private final Map<Long, Forwarded> forwarded = new HashMap<>();
 
-    /// By client. In the workload broadcast, which alone has a topology, Maelstrom keeps a client whose read has timed
-    /// out. So a late read gets its reply if no other request of this client follows it.
+    /// The late read of each client. In the workload broadcast, Maelstrom keeps a client whose read has timed out. So
+    /// the read gets its reply if no other request of this client follows it. Only this workload has a topology.
     private final Map<String, Envelope> lateReads = new TreeMap<>();
 
     private List<String> members = List.of();

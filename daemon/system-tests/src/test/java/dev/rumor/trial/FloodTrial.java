@@ -82,7 +82,7 @@ final class FloodTrial implements Callable<Integer> {
         }
     }
 
-    /// Returns the number of records, when all members have passed them.
+    /// Sends the flood, waits until all members have caught up, and returns the number of records.
     private long publish(Processes.Daemon daemon, ConnectOptions options) {
         List<byte[]> batch = Collections.nCopies(BATCH, new byte[payload]);
         try (RumorClient client = RumorClient.connect(daemon.address(), options)) {
@@ -124,7 +124,9 @@ final class FloodTrial implements Callable<Integer> {
         return gaps == 0 && early == 0 && perByte <= MAX_BYTES_PER_PAYLOAD_BYTE;
     }
 
-    /// The sum of all series with this name and these labels. Fails if there is none.
+    /// Adds up the series of a metric that have these labels.
+    ///
+    /// @throws IOException if the daemon has no such series
     private static double metric(Processes.Daemon daemon, String name, String... labels) throws IOException {
         URI uri = URI.create("http://" + daemon.http().orElseThrow() + "/metrics");
         try (InputStream in = uri.toURL().openStream()) {

@@ -189,7 +189,7 @@ public final class Verdicts {
     }
 
     /// Gives the members that this process has never reached more time. A slow fleet postpones its first reports, see
-    /// [ReportSchedule], so their lack is no evidence.
+    /// [ReportSchedule], so a missing report does not show that a member is down.
     void awaitUnreached(long until) {
         for (Missing each : withDeadline) {
             if (each.state == State.SUSPECTED && each.cause == Cause.NEVER_REACHED && each.deadline > clock.now()) {

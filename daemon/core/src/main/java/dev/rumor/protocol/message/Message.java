@@ -526,8 +526,8 @@ public sealed interface Message {
         }
 
         /// Whether these are all active members except those that are too small, have a disk fault, or are
-        /// unreachable. Such a commit confirms nothing to clients. It lets the origin write further records,
-        /// and a full log remove old ones.
+        /// unreachable. Such a commit confirms nothing to clients.
+        /// The origin uses it to write further records, and a full log uses it to remove old ones.
         public boolean excludesSmall() {
             return !isComplete && activeHash != 0;
         }

@@ -37,7 +37,7 @@ public final class LagWindow {
     private final long markBytes;
     private final boolean keepsRecordsForAll;
 
-    /// For some uncommitted records, the cost of all that this process has written up to them.
+    /// Maps the numbers of some uncommitted records to the value that [#writtenBytes] had after their runs.
     private final TreeMap<Long, Long> marks = new TreeMap<>();
 
     private long writtenBytes;
@@ -77,7 +77,7 @@ public final class LagWindow {
             upTo = Math.max(upTo, own.commits().withoutSmallFor(membership.activeHash()));
         }
         progressAt = upTo > confirmed ? context.now() : progressAt;
-        // Nobody counts the receipts of the working members then, see ReceiptCollector.
+        // In these cases, ReceiptCollector does not report how far the working members have stored the log.
         boolean isUnknown = missing > 0 && (keepsRecordsForAll || 2 * missing >= membership.activeMembers());
         usedBytes = isUnknown ? 0 : usedAfter(upTo);
         confirmed = upTo;

@@ -240,7 +240,7 @@ public final class Retention implements Timed {
         return freedBytes;
     }
 
-    /// When records were last removed, have become removable in a full log, or the members have renewed their grace.
+    /// The last time at which records were removed, became removable in a full log, or the grace was renewed.
     long progressAt() {
         return progressAt;
     }

@@ -13,7 +13,7 @@ final class WriteLoad {
     /// For this time after a write of a client, the store expects further ones.
     private static final long WRITING_NANOS = Duration.ofMillis(100).toNanos();
 
-    /// A flood is faster than 1 MB per second, and has a lead of one second over this rate.
+    /// Writes count as a flood when they are more than one second ahead of a writer with 1 MB per second.
     private static final long NANOS_PER_BYTE = 1_000;
 
     private static final long LEAD_NANOS = Duration.ofSeconds(1).toNanos();
