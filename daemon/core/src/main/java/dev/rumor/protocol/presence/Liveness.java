@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Liveness implements Timed {
 
+    private final Context context;
     private final Settings settings;
     private final Membership membership;
     private final Links links;
@@ -50,6 +51,7 @@ public final class Liveness implements Timed {
             Routing routes,
             Paths paths,
             @Nullable FailureOracle oracle) {
+        this.context = context;
         this.settings = settings;
         this.membership = membership;
         this.links = links;
@@ -172,6 +174,19 @@ public final class Liveness implements Timed {
     /// not be absent yet.
     public List<Member> unreachable() {
         return current.unreachable();
+    }
+
+    /// The unreachable members from which no data arrives. A new link makes its member reachable only after a round
+    /// trip. The member stores records before that, and a flood can fill a log in this time.
+    public List<Member> unheard() {
+        return unreachable().stream().filter(member -> !isHeard(member)).toList();
+    }
+
+    private boolean isHeard(Member member) {
+        Link link = links.to(member.name());
+        return link != null
+                && link.isTo(member.origin())
+                && context.now() - link.receivedAt() < settings.timing().silence();
     }
 
     public Observations observations(Origin member) {

@@ -98,7 +98,7 @@ class FloodScenarioTest {
         }
     }
 
-    private void returnToAlmostFullLog() {
+    private void startBehindAlmostFullLog() {
         start(3, MESH);
         cluster.host(2).powerOff();
         cluster.run(20);
@@ -107,7 +107,36 @@ class FloodScenarioTest {
         }
         limitLastHost(150_000);
         cluster.host(2).start();
+    }
+
+    private void returnToAlmostFullLog() {
+        startBehindAlmostFullLog();
         cluster.run(5);
+    }
+
+    @Test
+    void aMemberSlowsAFloodBeforeItsFirstHeartbeatsArrive() {
+        startBehindAlmostFullLog();
+        SimulatedHost writer = cluster.host(0);
+        SimulatedHost slow = cluster.host(2);
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+                if (host != slow && effects.stream().anyMatch(Effect.Accept.class::isInstance)) {
+                    cluster.simulation.stall(slow, host, Duration.ofMillis(1_500));
+                }
+            }
+        });
+        while (!writer.isLinked(slow) || !cluster.host(1).isLinked(slow)) {
+            cluster.simulation.run(Duration.ofMillis(1));
+        }
+
+        write(1, 30, 10);
+        limitLastHost(0);
+        cluster.awaitConvergence();
+
+        assertThat(cluster.effects(Effect.Warn.class)).isEmpty();
+        assertThat(cluster.effects(Effect.Skip.class)).isEmpty();
     }
 
     @ParameterizedTest
