@@ -301,9 +301,9 @@ public final class LogReader implements AutoCloseable {
         return sendsCursors ? position.encode(subscriptions.cursorCodec(), subscriptions.retired()) : "";
     }
 
-    /// A batch for this process does not have to fit into a frame. A subscriber has up to three batches.
+    /// A batch for this process does not have to fit into a frame.
     private long maxBatchBytes() {
-        return Math.max(BatchBuilder.MAX_BYTES, isInProcess ? subscriptions.maxReaderBytes() / 2 : 0);
+        return Math.max(BatchBuilder.MAX_BYTES, isInProcess ? subscriptions.maxInProcessBatchBytes() : 0);
     }
 
     private void sendBatch() {

@@ -46,6 +46,10 @@ public final class Subscriptions {
 
     private static final long MAX_BUFFERED_BYTES_EACH = 4 << 20;
 
+    /// In a flood, a subscriber may get only one batch for each iteration of the event loop. The node reads up to
+    /// 2 MiB from each writer in this time, so smaller batches would let even a fast subscriber fall behind.
+    private static final long MAX_IN_PROCESS_BATCH_BYTES = 8 << 20;
+
     private static final long CURSOR_CHECK_MILLIS = 50;
     private static final long RELEASE_CHECK_MILLIS = 50;
     private static final int MAX_CURSOR_CHECKS = 100;
@@ -406,7 +410,16 @@ public final class Subscriptions {
 
     /// Maximum size of the records that one reader keeps in memory.
     long maxReaderBytes() {
-        return Math.min(MAX_BUFFERED_BYTES_EACH, MAX_BUFFERED_BYTES / Math.max(1, readers.size()));
+        return Math.min(MAX_BUFFERED_BYTES_EACH, shareOfEachReader());
+    }
+
+    /// A subscriber in this process has up to three batches.
+    long maxInProcessBatchBytes() {
+        return Math.min(MAX_IN_PROCESS_BATCH_BYTES, shareOfEachReader() / 2);
+    }
+
+    private long shareOfEachReader() {
+        return MAX_BUFFERED_BYTES / Math.max(1, readers.size());
     }
 
     void runOnLoop(Runnable task) {

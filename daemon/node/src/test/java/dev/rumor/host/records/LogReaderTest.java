@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The tests choose the clock of each record.
@@ -224,6 +225,26 @@ class LogReaderTest {
         }
         loop.advanceTimeBy(1, TimeUnit.MINUTES);
         assertThat(loop.runScheduledPendingTasks() >= 0).isEqualTo(sendsHeartbeats);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8", "4, 4"})
+    void oneBatchInThisProcessHoldsAsMuchAsTheShareOfItsReaderAllows(int readers, int mebibytes)
+            throws MalformedException {
+        for (int number = 1; number <= 100; number++) {
+            appendRun(origin("n1"), number, number, List.of(RecordCodec.encode("", new byte[100_000])));
+        }
+        for (int other = 1; other < readers; other++) {
+            subscriptions.open("now", Optional.empty(), ALL, true, any -> true);
+        }
+        LogReader reader = subscriptions.open("start", Optional.empty(), ALL, true, any -> true);
+        reader.setInProcess();
+        List<Integer> sizes = new ArrayList<>();
+
+        reader.next(batch -> sizes.add(batch.records().size()));
+        reader.next(batch -> sizes.add(batch.records().size()));
+
+        assertThat(sizes).containsExactly(0, (mebibytes << 20) / 100_000);
     }
 
     @Test
