@@ -1,6 +1,6 @@
 package dev.rumor.client;
 
-import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.ByteString;
 import dev.rumor.client.wire.ScopeLimits;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ScopeReport;
@@ -39,7 +39,7 @@ final class KeyMessages {
                     .setTtlMs(change.ttl().toMillis())
                     .setWhileUp(change.whileUp());
             if (change.value() != null) {
-                each.setValue(UnsafeByteOperations.unsafeWrap(change.value()));
+                each.setValue(ByteString.copyFrom(change.value()));
             }
             change.expected().ifPresent(each::setExpected);
         }

@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.wire.ContactChanges;
@@ -225,8 +224,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         checkLimits(topic, payloads);
         BroadcastRequest.Builder request = RecordMessages.toProtobuf(wait);
         for (byte[] each : payloads) {
-            request.addRecords(
-                    NewRecord.newBuilder().setTopic(topic).setPayload(UnsafeByteOperations.unsafeWrap(each)));
+            // The caller can reuse its array before the request is sent.
+            request.addRecords(NewRecord.newBuilder().setTopic(topic).setPayload(ByteString.copyFrom(each)));
         }
         return ClientRequest.newBuilder().setBroadcast(request);
     }

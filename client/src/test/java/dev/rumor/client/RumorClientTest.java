@@ -148,6 +148,26 @@ class RumorClientTest {
     }
 
     @Test
+    void aCallerCanReuseItsArrayBeforeTheAcknowledgement() {
+        byte[] buffer = new byte[1];
+        try (RumorClient client = connect(LONG_TIMEOUT)) {
+            List<CompletableFuture<Acknowledgement>> answers = new ArrayList<>();
+            for (int k = 0; k < 5000; k++) {
+                buffer[0] = (byte) k;
+                answers.add(client.broadcastAsync("", List.of(buffer)));
+            }
+            assertThat(answers.stream().map(each -> each.join().first().number()))
+                    .isEqualTo(IntStream.range(0, 5000).mapToObj(k -> k + 1L).toList());
+        }
+        List<byte[]> stored = daemon.payloads();
+        assertThat(IntStream.range(0, 5000)
+                        .filter(k -> stored.get(k)[0] != (byte) k)
+                        .count())
+                .as("changed payloads")
+                .isZero();
+    }
+
+    @Test
     void aCallbackCanWaitForTheDaemon() throws Exception {
         CountDownLatch attached = new CountDownLatch(1);
         daemon.onConnect(connection -> waitFor(attached));

@@ -37,6 +37,27 @@ class CallbacksTest {
         nodes.close();
     }
 
+    @Test
+    void aCallerCanReuseItsArrayBeforeTheKeyIsStored() throws IOException {
+        Rumor node = nodes.start("n1");
+        node.ready().join();
+        CompletableFuture<Void> reused = new CompletableFuture<>();
+        CompletableFuture<Void> loopIsBlocked = new CompletableFuture<>();
+        node.broadcast("", HELLO, _ -> {
+            loopIsBlocked.complete(null);
+            reused.join();
+        });
+        loopIsBlocked.join();
+        byte[] buffer = {1};
+
+        CompletableFuture<RecordId> stored = node.set("k", buffer);
+        buffer[0] = 2;
+        reused.complete(null);
+
+        stored.join();
+        assertThat(node.get("k").orElseThrow().value()).containsExactly(1);
+    }
+
     /// A method of the node that returns a future.
     record Action(String name, Function<Rumor, CompletableFuture<?>> of) {
         @Override
