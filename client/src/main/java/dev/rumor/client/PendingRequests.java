@@ -49,6 +49,7 @@ final class PendingRequests implements AutoCloseable {
 
     private final Connection connection;
     private final AtomicLong lastId = new AtomicLong();
+    private final BroadcastMerger merger = new BroadcastMerger();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition requestAdded = lock.newCondition();
@@ -118,7 +119,7 @@ final class PendingRequests implements AutoCloseable {
             try {
                 failOnError(() -> {
                     if (connection.awaitData(CALLER_WAIT_MILLIS)) {
-                        complete(connection.receive(extraTime));
+                        receive(extraTime);
                     }
                 });
             } finally {
@@ -158,7 +159,7 @@ final class PendingRequests implements AutoCloseable {
 
     private void write(List<ClientRequest> batch) {
         try {
-            connection.send(batch);
+            connection.send(merger.merge(batch));
         } catch (IOException ignored) {
             // The receiving thread first reads the replies that have already arrived. Then it gets the same error and
             // fails all pending requests.
@@ -239,7 +240,7 @@ final class PendingRequests implements AutoCloseable {
     private void receiveReplies() {
         failOnError(() -> {
             for (PendingRequest oldest = awaitOldest(); oldest != null; oldest = awaitOldest()) {
-                complete(connection.receive(oldest.extraTime));
+                receive(oldest.extraTime);
             }
         });
     }
@@ -266,6 +267,10 @@ final class PendingRequests implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void receive(Duration extraTime) {
+        merger.split(connection.receive(extraTime)).forEach(this::complete);
     }
 
     private void complete(ClientReply reply) {

@@ -42,6 +42,13 @@ final class RecordMessages {
         };
     }
 
+    static void checkCount(BroadcastReply reply, int sent) {
+        if (reply.getCount() != sent) {
+            throw RumorException.failed(
+                    "the node confirmed " + reply.getCount() + " records, but " + sent + " were sent");
+        }
+    }
+
     /// @param wait the wait of the request
     static Acknowledgement fromProtobuf(BroadcastReply reply, Wait wait) {
         return new Acknowledgement(

@@ -255,10 +255,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private static Acknowledgement acknowledgement(ClientReply reply, int count, Wait wait) {
         BroadcastReply result =
                 Connection.checkReply(reply, AnsweredCase.BROADCAST).getBroadcast();
-        if (result.getCount() != count) {
-            throw RumorException.failed(
-                    "the node confirmed " + result.getCount() + " records, but " + count + " were sent");
-        }
+        RecordMessages.checkCount(result, count);
         return RecordMessages.fromProtobuf(result, wait);
     }
 
