@@ -532,6 +532,13 @@ public final class FailureDetector implements Reachability {
         return watch != null && watch.isSilent();
     }
 
+    /// Whether data arrives on the link, and the peer has not reported that it receives none. Unlike a watch that is
+    /// up, this needs no round trip.
+    public boolean carriesData(Peer peer) {
+        Watch watch = watches.get(peer.origin());
+        return clock.now() - peer.receivedAt() < timing.silence() && (watch == null || !watch.isPeerDeaf());
+    }
+
     /// Whether most members around this node are too slow. It then postpones work that is not urgent.
     @Override
     public boolean isOverloaded() {

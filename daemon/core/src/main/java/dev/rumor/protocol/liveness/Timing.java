@@ -29,7 +29,7 @@ public record Timing(long timeout) {
     }
 
     /// A link without any data for this time is down: 2 s.
-    public long silence() {
+    long silence() {
         return timeout / 2;
     }
 

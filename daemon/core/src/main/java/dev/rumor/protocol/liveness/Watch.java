@@ -50,6 +50,9 @@ final class Watch {
     /// The longer one of the times that both ends tolerate, because their settings can differ.
     private long silence;
 
+    /// Whether the last heartbeat of the member has said that it receives nothing from this node.
+    private boolean isPeerDeaf;
+
     private boolean isPeerSlow;
     private long peerStamp;
     private long peerStampAt;
@@ -69,6 +72,7 @@ final class Watch {
         peer = link;
         peerStamp = 0;
         isPeerSlow = false;
+        isPeerDeaf = false;
         isWantedByPeer &= link != null;
     }
 
@@ -100,7 +104,8 @@ final class Watch {
         long timeout = Math.min(heartbeat.timeoutMillis() * 1_000_000L, 3 * Timing.MAX_TIMEOUT.toNanos());
         silence = Math.max(timing.silence(), new Timing(timeout).silence());
         hashes.received(heartbeat.reports());
-        if (heartbeat.hearing() == Hearing.NOTHING) {
+        isPeerDeaf = heartbeat.hearing() == Hearing.NOTHING;
+        if (isPeerDeaf) {
             return false;
         }
         boolean isFresh = heartbeat.echo() >= stamp(changedAt, start);
@@ -203,6 +208,10 @@ final class Watch {
     /// When the last bytes have arrived, in milliseconds since 1970.
     long heardMillis() {
         return clock.wallMillis() - (peer == null ? 0 : (clock.now() - peer.receivedAt()) / 1_000_000);
+    }
+
+    boolean isPeerDeaf() {
+        return isPeerDeaf;
     }
 
     boolean isPeerSlow() {

@@ -149,16 +149,16 @@ public final class Node implements Links.Listener, Routing.Listener {
                 paths,
                 relay,
                 liveness::isAwaited,
-                liveness::unheard);
+                liveness::cutOff);
         this.relayed = new RelayedStatements(logs, relay, receipts, fetcher);
         this.entries = new EntryExchange(context, settings, membership, links, routes, paths);
         this.antiEntropy =
                 new AntiEntropy(context, settings, random, logs, membership, fetcher, routes, receipts, entries);
         this.branches = new Branches(context, directory, logs, membership, receipts);
-        this.retention = new Retention(context, settings, logs, membership, presence, liveness::unheard);
+        this.retention = new Retention(context, settings, logs, membership, presence, liveness::cutOff);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
-        LagWindow window = new LagWindow(context, settings, membership, liveness::unheard);
+        LagWindow window = new LagWindow(context, settings, membership, liveness::cutOff);
         this.publisher = new Publisher(
                 context,
                 settings,

@@ -198,6 +198,10 @@ final class HeartbeatDetection implements AbsenceDetection {
         return unreachable;
     }
 
+    boolean carriesData(Link link) {
+        return detector != null && detector.carriesData(link);
+    }
+
     Observations observations(Origin member) {
         return new Observations(
                 detector == null ? List.of() : detector.evidence().observers(member), verdicts.describe(member));

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Liveness implements Timed {
 
-    private final Context context;
     private final Settings settings;
     private final Membership membership;
     private final Links links;
@@ -51,7 +50,6 @@ public final class Liveness implements Timed {
             Routing routes,
             Paths paths,
             @Nullable FailureOracle oracle) {
-        this.context = context;
         this.settings = settings;
         this.membership = membership;
         this.links = links;
@@ -176,17 +174,15 @@ public final class Liveness implements Timed {
         return current.unreachable();
     }
 
-    /// The unreachable members from which no data arrives. A new link makes its member reachable only after a round
-    /// trip. The member stores records before that, and a flood can fill a log in this time.
-    public List<Member> unheard() {
-        return unreachable().stream().filter(member -> !isHeard(member)).toList();
+    /// The unreachable members, except those with a link that carries data. A new link makes its member reachable
+    /// only after a round trip. The member stores records before that, and a flood can fill a log in this time.
+    public List<Member> cutOff() {
+        return unreachable().stream().filter(member -> !hasLinkWithData(member)).toList();
     }
 
-    private boolean isHeard(Member member) {
+    private boolean hasLinkWithData(Member member) {
         Link link = links.to(member.name());
-        return link != null
-                && link.isTo(member.origin())
-                && context.now() - link.receivedAt() < settings.timing().silence();
+        return link != null && link.isTo(member.origin()) && heartbeats.carriesData(link);
     }
 
     public Observations observations(Origin member) {

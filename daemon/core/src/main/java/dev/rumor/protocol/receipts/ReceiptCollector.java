@@ -51,7 +51,7 @@ final class ReceiptCollector implements Timed {
     private final CommitAnnouncer announcer;
     private final QuorumWaits waits;
     private final ReceiptQueries queries;
-    private final Supplier<List<Member>> unreachable;
+    private final Supplier<List<Member>> cutOff;
 
     /// The collected logs that have new receipts.
     private final Set<OriginLog> changed = new LinkedHashSet<>();
@@ -77,8 +77,8 @@ final class ReceiptCollector implements Timed {
             CommitAnnouncer announcer,
             QuorumWaits waits,
             ReceiptQueries queries,
-            Supplier<List<Member>> unreachable) {
-        this.unreachable = unreachable;
+            Supplier<List<Member>> cutOff) {
+        this.cutOff = cutOff;
         this.queries = queries;
         this.context = context;
         this.allowsGaps = settings.retention().whenFull() != Settings.WhenFull.REFUSE;
@@ -334,7 +334,7 @@ final class ReceiptCollector implements Timed {
         }
         // The origin can wait for the members that remain, see LagWindow.
         if (allowsGaps && log.demand().isRecentlyUrgent(context.now())) {
-            List<Member> missing = unreachable.get();
+            List<Member> missing = cutOff.get();
             if (!missing.isEmpty()) {
                 evaluateWithoutSmall(
                         log,

@@ -58,7 +58,7 @@ public final class ReceiptTracker implements Timed {
             Paths paths,
             Relay relay,
             Predicate<Member> isAwaited,
-            Supplier<List<Member>> unreachable) {
+            Supplier<List<Member>> cutOff) {
         this.logs = logs;
         this.routes = routes;
         this.byCheckpoint = new ReceiptsByCheckpoint(context, routes);
@@ -84,7 +84,7 @@ public final class ReceiptTracker implements Timed {
                 announcer,
                 waits,
                 queries,
-                unreachable);
+                cutOff);
         this.statusQueries = new StatusQueries(context, logs, routes, membership, table, checkpoints, isAwaited);
         this.polls = new WaitPolls(context, policy, membership, waits, statusQueries);
         this.timed = Timed.inOrder(

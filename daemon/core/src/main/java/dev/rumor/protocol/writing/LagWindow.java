@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Lets this node write only as fast as the slowest working member stores its records. A member works unless it is
-/// unreachable or faulty. The limit of the log cannot do this: a writer that lacks the records of other writers still
+/// cut off or faulty. The limit of the log cannot do this: a writer that lacks the records of other writers still
 /// has room when the logs of its peers are full.
 ///
 /// The window limits how much the lag of that member grows, not the lag itself. A member that returns with a large lag
@@ -32,7 +32,7 @@ public final class LagWindow {
 
     private final Context context;
     private final Membership membership;
-    private final Supplier<List<Member>> unreachable;
+    private final Supplier<List<Member>> cutOff;
     private final long size;
     private final long markBytes;
     private final boolean keepsRecordsForAll;
@@ -50,10 +50,10 @@ public final class LagWindow {
 
     private long alarm = Context.NEVER;
 
-    public LagWindow(Context context, Settings settings, Membership membership, Supplier<List<Member>> unreachable) {
+    public LagWindow(Context context, Settings settings, Membership membership, Supplier<List<Member>> cutOff) {
         this.context = context;
         this.membership = membership;
-        this.unreachable = unreachable;
+        this.cutOff = cutOff;
         long share = Math.max(1, settings.retention().maxBytes() / WINDOWS_PER_LOG);
         this.size = settings.hasConnections() ? share : Long.MAX_VALUE; // without connections, there are no receipts
         this.markBytes = Math.max(1, size / MARKS_PER_WINDOW);
@@ -71,7 +71,7 @@ public final class LagWindow {
     }
 
     private void update(OriginLog own) {
-        long missing = unreachable.get().stream().filter(Member::isActive).count();
+        long missing = cutOff.get().stream().filter(Member::isActive).count();
         long upTo = own.commits().upTo();
         if (missing > 0 || membership.hasFaulty()) {
             upTo = Math.max(upTo, own.commits().withoutSmallFor(membership.activeHash()));

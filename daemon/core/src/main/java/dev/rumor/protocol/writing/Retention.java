@@ -63,7 +63,7 @@ public final class Retention implements Timed {
     private final Presence presence;
     private final Logs logs;
     private final Membership membership;
-    private final Supplier<List<Member>> unreachable;
+    private final Supplier<List<Member>> cutOff;
     private final Attempt normal = new Attempt();
     private final Attempt early = new Attempt();
     private boolean isTrimming;
@@ -97,13 +97,13 @@ public final class Retention implements Timed {
             Logs logs,
             Membership membership,
             Presence presence,
-            Supplier<List<Member>> unreachable) {
+            Supplier<List<Member>> cutOff) {
         this.membership = membership;
         this.context = context;
         this.limits = settings.retention();
         this.presence = presence;
         this.logs = logs;
-        this.unreachable = unreachable;
+        this.cutOff = cutOff;
     }
 
     /// Called after each event.
@@ -173,7 +173,7 @@ public final class Retention implements Timed {
         }
         if (context.now() >= graceUntil || context.now() < slowUntil) {
             slowUntil = context.now() + SLOW_NANOS;
-        } else if (unreachable() == 0) {
+        } else if (cutOff() == 0) {
             alarm = Math.min(alarm, graceUntil);
             if (membership.hasFaulty()) {
                 // A faulty member would not use the grace, and the writers would wait for all of it.
@@ -209,9 +209,9 @@ public final class Retention implements Timed {
         return Math.max(committed(log), counts ? log.commits().withoutSmallFor(membership.activeHash()) : 0);
     }
 
-    /// The number of active members that this node cannot reach.
-    private long unreachable() {
-        return unreachable.get().stream().filter(Member::isActive).count();
+    /// The number of active members that are cut off; see `Liveness.cutOff`.
+    private long cutOff() {
+        return cutOff.get().stream().filter(Member::isActive).count();
     }
 
     /// The origins whose records this node stores even if its reserve is full. All members complete the first log
@@ -220,7 +220,7 @@ public final class Retention implements Timed {
     private Predicate<Origin> neededOrigins() {
         long tolerated = limits.whenFull() == Settings.WhenFull.REFUSE ? 0 : (membership.activeMembers() - 1) / 2;
         appliedAt = logs.all().stream().anyMatch(this::isKeptForMap) ? appliedAt : context.now();
-        if (unreachable() > tolerated || context.now() > appliedAt + MAX_MAP_LAG_NANOS) {
+        if (cutOff() > tolerated || context.now() > appliedAt + MAX_MAP_LAG_NANOS) {
             return any -> false;
         }
         Optional<Origin> first = logs.all().stream()

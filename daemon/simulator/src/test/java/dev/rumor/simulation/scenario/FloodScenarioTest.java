@@ -205,6 +205,20 @@ class FloodScenarioTest {
     }
 
     @Test
+    void aMemberThatSendsButReceivesNothingDelaysNoBurst() {
+        start(3, MESH);
+        for (int k = 0; k < 2; k++) {
+            cluster.simulation.stall(cluster.host(k), cluster.host(2), Duration.ofSeconds(20));
+        }
+        cluster.run(4);
+
+        write(1, 8, 6);
+
+        assertThat(acknowledgedBytes).isGreaterThan(LOG_BYTES / 4);
+        assertThat(Duration.ofNanos(longestWait)).isLessThan(Duration.ofMillis(100));
+    }
+
+    @Test
     void aMemberThatCatchesUpDelaysNoSlowerWriter() {
         start(3, MESH);
         cluster.host(2).powerOff();
