@@ -100,17 +100,9 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         for (KeyChange change : changes) {
             bytes += CHANGE_BYTES + change.key().length() + (change.value() == null ? 0 : change.value().length);
         }
-        List<KeyChange> copies = changes.stream().map(ApplicationSession::copy).toList();
+        List<KeyChange> copies = CopiedValues.of(changes);
         // A large value can occupy twice its size, and the window must fill before the node refuses writes.
         return inWindow(2 * bytes, wait, () -> super.write(copies, attributes, note, wait));
-    }
-
-    /// The application can reuse its array before the event loop encodes the change.
-    private static KeyChange copy(KeyChange change) {
-        return change.value() == null
-                ? change
-                : new KeyChange(
-                        change.key(), change.value().clone(), change.ttl(), change.whileUp(), change.expected());
     }
 
     @Override

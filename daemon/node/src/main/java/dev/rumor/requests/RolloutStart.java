@@ -60,7 +60,7 @@ final class RolloutStart {
         this.requests = requests;
         this.parts = requests.parts();
         this.rollouts = parts.keys().rollouts();
-        this.plan = plan;
+        this.plan = CopiedValues.of(plan);
         this.by = requests.authorship(user, plan.rollout().message());
         this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(uncheckedSyntax));
     }

@@ -3,10 +3,13 @@ package dev.rumor.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.Wait;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that subscribers, and functions that an application adds to a future, can block and can call the node.
 ///
@@ -37,8 +41,9 @@ class CallbacksTest {
         nodes.close();
     }
 
-    @Test
-    void aCallerCanReuseItsArrayBeforeTheKeyIsStored() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallerCanReuseItsArrayBeforeTheKeyIsStored(boolean isRollout) throws IOException {
         Rumor node = nodes.start("n1");
         node.ready().join();
         CompletableFuture<Void> reused = new CompletableFuture<>();
@@ -50,7 +55,12 @@ class CallbacksTest {
         loopIsBlocked.join();
         byte[] buffer = {1};
 
-        CompletableFuture<RecordId> stored = node.set("k", buffer);
+        RolloutPlan plan = RolloutPlan.of(List.of(KeyChange.set("k", buffer)))
+                .stages("all")
+                .soak(Duration.ZERO);
+        CompletableFuture<?> stored = isRollout
+                ? node.startRollout(plan).thenCompose(started -> node.awaitRollout(started.id()))
+                : node.set("k", buffer);
         buffer[0] = 2;
         reused.complete(null);
 
