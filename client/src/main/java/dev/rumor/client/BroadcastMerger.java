@@ -20,7 +20,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class BroadcastMerger {
 
-    private static final int MAX_BYTES = 64 << 10;
+    /// A log cannot divide a request, so it has to be much smaller than even a small log.
+    private static final int MAX_BYTES = 16 << 10;
+
     private static final int MAX_RECORDS = 1_024;
 
     /// The broadcasts in each unanswered request, by the id of this request.

@@ -131,10 +131,10 @@ class BroadcastMergerTest {
 
     @Test
     void aMergedRequestIsLimitedInBytesAndRecords() {
-        store(30_000);
+        store(8_000);
 
         assertThat(recordCounts(
-                        Stream.generate(() -> request("t", 30_000)).limit(5).toList()))
+                        Stream.generate(() -> request("t", 8_000)).limit(5).toList()))
                 .containsExactly(2, 2, 1);
         assertThat(recordCounts(
                         Stream.generate(() -> request("", 0)).limit(1_030).toList()))
