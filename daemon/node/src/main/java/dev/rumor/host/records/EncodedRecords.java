@@ -8,6 +8,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The records of a batch. All readers share the bytes of the runs, and each one decodes its records on the thread
 /// that reads this list.
@@ -49,6 +50,12 @@ public final class EncodedRecords extends AbstractList<ReceivedRecord> implement
     @Override
     public void forEach(Consumer<? super ReceivedRecord> action) {
         forEachView(view -> action.accept(view.copy()));
+    }
+
+    /// Its `forEach` also decodes one record at a time.
+    @Override
+    public Stream<ReceivedRecord> stream() {
+        return Stream.of(this).mapMulti(EncodedRecords::forEach);
     }
 
     @Override

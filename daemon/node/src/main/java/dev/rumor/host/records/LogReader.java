@@ -33,8 +33,9 @@ public final class LogReader implements AutoCloseable {
     private static final long REPAIR_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long REPAIR_RETRY_MILLIS = 50;
 
-    /// Without pauses, a filter that rejects most records would block the event loop.
-    private static final int MAX_BATCHES_WITHOUT_PAUSE = 4;
+    /// The reader pauses if it has read this much more than a batch. Without pauses, a filter that rejects most
+    /// records would block the event loop.
+    private static final long MAX_EXTRA_BYTES = 3L * BatchBuilder.MAX_BYTES;
 
     private final Subscriptions subscriptions;
     private final ReaderPosition position;
@@ -215,7 +216,7 @@ public final class LogReader implements AutoCloseable {
             sendBatch();
         } else if (position.unknownUpTo(unread.get().origin()) > unread.get().after()) {
             addGap(unread.get(), position.unknownUpTo(unread.get().origin()));
-        } else if (readBytes > MAX_BATCHES_WITHOUT_PAUSE * maxBatchBytes()) {
+        } else if (readBytes > maxBatchBytes() + MAX_EXTRA_BYTES) {
             pause(0);
         } else {
             read(unread.get());
