@@ -19,6 +19,9 @@ public final class TerminalText {
             "\u2028\u2029\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069";
 
     public static String escape(byte[] bytes) {
+        if (isPrintableAscii(bytes)) {
+            return new String(bytes, StandardCharsets.ISO_8859_1); // much faster than the decoder
+        }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer decoded = CharBuffer.allocate(bytes.length);
         CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
@@ -33,6 +36,15 @@ public final class TerminalText {
                 HexFormat.of().toHexDigits(text.append("\\x"), in.get());
             }
         }
+    }
+
+    private static boolean isPrintableAscii(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each < ' ' || each > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     public static String escape(String text) {

@@ -29,6 +29,9 @@ final class LineReader {
     private boolean mayHaveMark;
     private long count;
 
+    /// Whether [#findLineFeed] has passed a CR. Other input needs no second pass for [#warnAboutCr].
+    private boolean hasCr;
+
     /// Null for raw lines, and after the first warning.
     private Consumer<String> warnings;
 
@@ -77,7 +80,7 @@ final class LineReader {
 
     /// A CR as the last byte of a line separates nothing. In UTF-16, a zero byte follows each CR.
     private void warnAboutCr(int lineEnd) {
-        for (int k = start; warnings != null && k < lineEnd - 1; k++) {
+        for (int k = start; hasCr && warnings != null && k < lineEnd - 1; k++) {
             if (buffer[k] == '\r' && buffer[k + 1] != 0) {
                 warnings.accept("line " + (count + 1) + " contains a CR, but only LF and CRLF end a line; "
                         + "convert the input with tr '\\r' '\\n', or use --raw to hide this message");
@@ -125,14 +128,21 @@ final class LineReader {
     }
 
     private int findLineFeed() {
-        scanned = Math.max(scanned, start);
-        while (scanned < end) {
-            if (buffer[scanned] == '\n') {
-                return scanned;
-            }
-            scanned++;
+        scanned = findCrOrLf(buffer, Math.max(scanned, start), end);
+        while (scanned < end && buffer[scanned] == '\r') {
+            hasCr = true;
+            scanned = findCrOrLf(buffer, scanned + 1, end);
         }
-        return NOT_FOUND;
+        return scanned < end ? scanned : NOT_FOUND;
+    }
+
+    /// Returns `to` if there is none.
+    private static int findCrOrLf(byte[] bytes, int from, int to) {
+        int index = from;
+        while (index < to && bytes[index] != '\n' && bytes[index] != '\r') {
+            index++;
+        }
+        return index;
     }
 
     private void fill() throws IOException {

@@ -19,6 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TextTest {
 
     @Test
+    void eachSingleByteIsPrintedUnchangedOnlyIfItIsVisibleAscii() {
+        for (int value = 0; value < 256; value++) {
+            String escaped = TerminalText.escape(new byte[] {'a', (byte) value});
+            assertThat(escaped.length() == 2).as(escaped).isEqualTo(value >= 0x20 && value < 0x7f);
+        }
+    }
+
+    @Test
     void onlyControlCharactersAreEscaped() {
         assertThat(TerminalText.escape("tab\t, lf\n, cr\r, esc\u001b[31m, nul\0, del\u007f, csi\u009b".getBytes(UTF_8)))
                 .isEqualTo("tab\\t, lf\\n, cr\\r, esc\\u001b[31m, nul\\u0000, del\\u007f, csi\\u009b");
