@@ -190,12 +190,21 @@ public final class Verdicts {
 
     /// Gives the members that this process has never reached more time. A slow fleet postpones its first reports, see
     /// [ReportSchedule], so a missing report does not show that a member is down.
+    ///
+    /// Lost members get the same time meanwhile, because the missing reports can contain other paths to them.
     void awaitUnreached(long until) {
+        if (withDeadline.stream().noneMatch(this::isAwaitedFirstTime)) {
+            return;
+        }
         for (Missing each : withDeadline) {
-            if (each.state == State.SUSPECTED && each.cause == Cause.NEVER_REACHED && each.deadline > clock.now()) {
+            if (isAwaitedFirstTime(each) || each.isLostSuspect()) {
                 setDeadline(each, Math.max(each.deadline, until));
             }
         }
+    }
+
+    private boolean isAwaitedFirstTime(Missing known) {
+        return known.state == State.SUSPECTED && known.cause == Cause.NEVER_REACHED && known.deadline > clock.now();
     }
 
     void reached(Origin member) {

@@ -181,6 +181,40 @@ class OverloadTest {
     }
 
     @Test
+    void aNodeThatAwaitsFirstReportsAlsoWaitsForAMemberWhoseOnlyKnownPathHasEnded() {
+        ScriptedCluster cluster = startBesideSlowNeighbour(30);
+        cluster.run(ofSeconds(10));
+        cluster.receive(report(NEIGHBOUR, 1, List.of(SELF, DISTANT)));
+        cluster.receive(report(DISTANT, 1, List.of(NEIGHBOUR)));
+        cluster.run(ofSeconds(1));
+        assertThat(cluster.detector.isReachable(DISTANT)).isTrue();
+
+        cluster.receive(report(NEIGHBOUR, 2, List.of(SELF)));
+        cluster.run(ofSeconds(30));
+
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
+    }
+
+    @Test
+    void aYoungNodeThatHasReachedAllMembersJudgesThoseThatItLoses() {
+        ScriptedCluster cluster = startBesideSlowNeighbour(30);
+        cluster.run(ofSeconds(10));
+        List<Origin> all = cluster.others().stream()
+                .map(Member::origin)
+                .map(each -> each.equals(NEIGHBOUR) ? SELF : each)
+                .toList();
+        cluster.receive(report(NEIGHBOUR, 1, all));
+        all.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
+        cluster.run(ofSeconds(1));
+        assertThat(cluster.verdicts.missing()).isEmpty();
+
+        cluster.receive(report(NEIGHBOUR, 2, all.subList(0, 20)));
+        cluster.run(ofSeconds(10));
+
+        assertThat(cluster.verdicts.isAbsent(all.getLast())).isTrue();
+    }
+
+    @Test
     void aSlowNeighbourInASmallClusterDelaysNoVerdict() {
         ScriptedCluster cluster = startBesideSlowNeighbour(0);
 
