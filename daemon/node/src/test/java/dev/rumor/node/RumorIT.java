@@ -215,8 +215,8 @@ class RumorIT {
                             .count());
             }
         });
-        // The batches of the subscription also keep up to 2 MiB.
-        for (int k = 0; k < 1_000; k++) {
+        // The batches of the subscription also keep up to 8 MiB.
+        for (int k = 0; k < 2_500; k++) {
             sent.add(node.broadcast("", new byte[4 << 10]).join().number());
             if (k % 100 == 0) {
                 await().until(() -> node.status().bytes() <= (1024 + 32) << 10);
@@ -224,11 +224,11 @@ class RumorIT {
         }
         await().until(() -> node.status().bytes() <= (1024 + 32) << 10);
         released.countDown();
-        await().until(() -> received.size() + missed.get() == 1_000);
+        await().until(() -> received.size() + missed.get() == 2_500);
         assertThat(missed.get()).isPositive();
         assertThat(received)
                 .as("the log keeps unread records beyond --retain-bytes")
-                .hasSizeGreaterThan(700);
+                .hasSizeGreaterThan(2_230);
         assertThat(received).isSorted().endsWith(sent.getLast());
         await().until(() -> node.status().bytes() <= 64 << 10);
     }
