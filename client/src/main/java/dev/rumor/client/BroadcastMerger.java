@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class BroadcastMerger {
 
-    /// A log cannot divide a request, so it has to be much smaller than even a small log.
+    /// The daemon stores a request in one piece, so the request must fit easily into a small log.
     private static final int MAX_BYTES = 16 << 10;
 
     private static final int MAX_RECORDS = 1_024;
@@ -30,7 +30,7 @@ final class BroadcastMerger {
 
     private final AtomicInteger largestStored = new AtomicInteger(-1);
 
-    /// Keeps the order. Pass each reply to the returned requests to [#split].
+    /// Returns the requests to send, in the same order. The caller must pass all replies through [#split].
     List<ClientRequest> merge(List<ClientRequest> requests) {
         List<ClientRequest> result = new ArrayList<>();
         int start = 0;

@@ -29,7 +29,7 @@ final class LineReader {
     private boolean mayHaveMark;
     private long count;
 
-    /// Whether [#findLineFeed] has passed a CR. Other input needs no second pass for [#warnAboutCr].
+    /// Whether [#findLineFeed] has passed a CR. Until then, [#warnAboutCr] has nothing to search for.
     private boolean hasCr;
 
     /// Null for raw lines, and after the first warning.
@@ -136,7 +136,7 @@ final class LineReader {
         return scanned < end ? scanned : NOT_FOUND;
     }
 
-    /// Returns `to` if there is none.
+    /// Returns the index of the first CR or LF in the range, or `to` if the range contains neither.
     private static int findCrOrLf(byte[] bytes, int from, int to) {
         int index = from;
         while (index < to && bytes[index] != '\n' && bytes[index] != '\r') {

@@ -52,7 +52,7 @@ public final class EncodedRecords extends AbstractList<ReceivedRecord> implement
         forEachView(view -> action.accept(view.copy()));
     }
 
-    /// Its `forEach` also decodes one record at a time.
+    /// The inherited stream would call [#get], which decodes the whole batch at once.
     @Override
     public Stream<ReceivedRecord> stream() {
         return Stream.of(this).mapMulti(EncodedRecords::forEach);
