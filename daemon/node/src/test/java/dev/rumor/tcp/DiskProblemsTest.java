@@ -82,8 +82,10 @@ class DiskProblemsTest {
 
     @Test
     void aNodePausesReadingWhileItsStoreIsFarBehind() throws IOException {
-        // A pause ends after a part of the failure timeout, or when the disk hangs.
-        adjust = settings -> settings.withFailureTimeout(Timing.MAX_TIMEOUT);
+        // A pause ends after a part of the failure timeout, or when the disk hangs. With a smaller log, the writer
+        // would spend that time waiting for the slow member.
+        var largeLog = new Settings.Retention(1L << 30, 2L << 30, Duration.ZERO, Settings.WhenFull.MAJORITY);
+        adjust = settings -> settings.withFailureTimeout(Timing.MAX_TIMEOUT).withRetention(largeLog);
         TcpHost slow = slowHost();
         slow.post(() -> store.keepProgressing(slow::post));
         TcpHost fast = host(
