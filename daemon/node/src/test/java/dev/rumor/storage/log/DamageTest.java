@@ -136,7 +136,8 @@ class DamageTest {
         writeRecords(400, 300);
         String segment = disk.segmentNames().getFirst();
         byte[] whole = disk.bytes(segment);
-        for (int page = 1; page < whole.length / PAGE_BYTES; page++) {
+        // The next test covers the page with the end of the log, where the zeros can replace whole groups.
+        for (int page = 1; page < lastUsedByte(whole) / PAGE_BYTES; page++) {
             FaultyDisk zeroed = disk.copy();
             byte[] bytes = whole.clone();
             Arrays.fill(bytes, page * PAGE_BYTES, (page + 1) * PAGE_BYTES, (byte) 0);
@@ -153,6 +154,38 @@ class DamageTest {
                 assertThat(recovery.index().get(A).recordCount()).isGreaterThan(1_100);
             }
         }
+    }
+
+    /// Nothing distinguishes such a file from one whose last writes never reached the disk.
+    @Test
+    void zerosUpToTheEndLeaveAnEarlierStateOfTheLog() throws IOException {
+        writeRecords(6, 8);
+        String segment = disk.segmentNames().getFirst();
+        byte[] whole = disk.bytes(segment);
+        long previous = 0;
+        for (int start = (int) (bitOf(segment, 1) / 8); start <= lastUsedByte(whole) + 1; start++) {
+            FaultyDisk zeroed = disk.copy();
+            zeroed.replace(segment, Arrays.copyOf(Arrays.copyOf(whole, start), whole.length));
+            Recovery recovery = Recovery.run(zeroed);
+            Event.Started started = recovery.describe(0);
+            assertThat(started.origin()).as("zeros from %s", start).contains(A);
+            long records = 0;
+            for (Event.StoredLog log : started.logs()) {
+                assertThat(log.damaged()).as("zeros from %s", start).isEmpty();
+                records += recovery.index().get(log.origin()).recordCount();
+            }
+            assertThat(records).as("zeros from %s", start).isGreaterThanOrEqualTo(previous);
+            previous = records;
+        }
+        assertThat(previous).isEqualTo(18 + 3);
+    }
+
+    private static int lastUsedByte(byte[] bytes) {
+        int last = bytes.length - 1;
+        while (bytes[last] == 0) {
+            last--;
+        }
+        return last;
     }
 
     @Test
