@@ -16,9 +16,23 @@ final class Polling {
     ///
     /// @throws IllegalStateException with the last problem if the time is over
     static void await(Duration timeout, Supplier<Optional<String>> check) {
+        await(timeout, Duration.ZERO, check);
+    }
+
+    /// Like [#await(Duration, Supplier)], but the check must keep finding no problem for the `stable` time.
+    static void await(Duration timeout, Duration stable, Supplier<Optional<String>> check) {
         long start = System.nanoTime();
-        for (Optional<String> problem = run(check); problem.isPresent(); problem = run(check)) {
-            if (System.nanoTime() - start > timeout.toNanos()) {
+        long stableSince = start;
+        boolean wasGood = false;
+        while (true) {
+            Optional<String> problem = run(check);
+            long now = System.nanoTime();
+            stableSince = wasGood ? stableSince : now;
+            wasGood = problem.isEmpty();
+            if (wasGood && now - stableSince >= stable.toNanos()) {
+                return;
+            }
+            if (problem.isPresent() && now - start > timeout.toNanos()) {
                 throw new IllegalStateException("timed out after " + timeout.toMillis() + " ms: " + problem.get()
                         + "; withStartupTimeout sets this limit");
             }
@@ -26,7 +40,7 @@ final class Polling {
                 Thread.sleep(INTERVAL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted: " + problem.get(), e);
+                throw new IllegalStateException("interrupted: " + problem.orElse("waiting for a stable state"), e);
             }
         }
     }

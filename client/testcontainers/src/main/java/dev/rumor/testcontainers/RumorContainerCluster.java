@@ -36,6 +36,10 @@ public final class RumorContainerCluster implements Startable {
     /// In a larger cluster, a daemon is not always connected to all others.
     private static final int MAX_SIZE = 64;
 
+    /// Two daemons often dial each other at once. They then close one connection, and one of them can lack a link for
+    /// a moment after both have been connected.
+    private static final Duration STABLE = Duration.ofSeconds(1);
+
     /// Publishes the ports. The containers cannot reach each other in this network.
     private final Network clientNetwork = Network.builder()
             .createNetworkCmdModifier(
@@ -165,7 +169,7 @@ public final class RumorContainerCluster implements Startable {
     private void awaitGroups() {
         Duration timeout =
                 Collections.max(daemons.stream().map(RumorContainer::timeout).toList());
-        Polling.await(timeout, () -> {
+        Polling.await(timeout, STABLE, () -> {
             List<RumorContainer> running =
                     daemons.stream().filter(RumorContainerCluster::canAnswer).toList();
             return running.stream()
