@@ -98,16 +98,22 @@ class OverloadTest {
         assertThat(ownReports(cluster)).singleElement().matches(each -> each.hears(NEIGHBOUR));
     }
 
-    @Test
-    void aMemberThatJoinsAnOverloadedClusterDoesNotPostponeItsReport() {
-        ScriptedCluster cluster = slowCluster(30, true);
-        List<Origin> others = cluster.others().stream()
+    /// Returns the members that the neighbour has reported.
+    private static List<Origin> reachAllThroughNeighbour(ScriptedCluster cluster) {
+        List<Origin> heard = cluster.others().stream()
                 .map(Member::origin)
                 .map(each -> each.equals(NEIGHBOUR) ? SELF : each)
                 .toList();
+        cluster.receive(report(NEIGHBOUR, 1, heard));
+        heard.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
+        return heard;
+    }
 
-        cluster.receive(report(NEIGHBOUR, 1, others));
-        others.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
+    @Test
+    void aMemberThatJoinsAnOverloadedClusterDoesNotPostponeItsReport() {
+        ScriptedCluster cluster = slowCluster(30, true);
+
+        reachAllThroughNeighbour(cluster);
         cluster.runSlowly(ofSeconds(4));
 
         assertThat(cluster.detector.isOverloaded()).isTrue();
@@ -199,12 +205,7 @@ class OverloadTest {
     void aYoungNodeThatHasReachedAllMembersJudgesThoseThatItLoses() {
         ScriptedCluster cluster = startBesideSlowNeighbour(30);
         cluster.run(ofSeconds(10));
-        List<Origin> all = cluster.others().stream()
-                .map(Member::origin)
-                .map(each -> each.equals(NEIGHBOUR) ? SELF : each)
-                .toList();
-        cluster.receive(report(NEIGHBOUR, 1, all));
-        all.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
+        List<Origin> all = reachAllThroughNeighbour(cluster);
         cluster.run(ofSeconds(1));
         assertThat(cluster.verdicts.missing()).isEmpty();
 
