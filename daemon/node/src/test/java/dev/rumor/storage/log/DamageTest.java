@@ -136,8 +136,8 @@ class DamageTest {
         writeRecords(400, 300);
         String segment = disk.segmentNames().getFirst();
         byte[] whole = disk.bytes(segment);
-        // The next test covers the page with the end of the log, where the zeros can replace whole groups.
-        for (int page = 1; page < lastUsedByte(whole) / PAGE_BYTES; page++) {
+        int lastUsedPage = lastUsedByte(whole) / PAGE_BYTES;
+        for (int page = 1; page < whole.length / PAGE_BYTES; page++) {
             FaultyDisk zeroed = disk.copy();
             byte[] bytes = whole.clone();
             Arrays.fill(bytes, page * PAGE_BYTES, (page + 1) * PAGE_BYTES, (byte) 0);
@@ -147,6 +147,10 @@ class DamageTest {
                 assertThat(recovery.discardedBytes())
                         .as("only the interrupted write is discarded")
                         .isLessThan(3 * PAGE_BYTES);
+            } else if (page == lastUsedPage) {
+                // The zeros have replaced whole groups at the end of the log; see the next test.
+                assertThat(recovery.describe(0).origin()).contains(A);
+                assertThat(recovery.index().get(A).recordCount()).isGreaterThan(1_100);
             } else if (recovery.state().isComplete()) {
                 checkDamage(recovery, 1_200, 200);
             } else {
