@@ -28,8 +28,8 @@ import org.testcontainers.lifecycle.Startables;
 /// }
 /// ```
 ///
-/// The methods that start, stop, separate or join daemons return when every running daemon is connected to exactly the
-/// running daemons of its group. Records and keys can arrive a moment later. These methods throw an
+/// The methods that start, stop, separate or join daemons return when every running daemon has been connected to
+/// exactly the running daemons of its group for one second. Records and keys can arrive later. These methods throw an
 /// [IllegalStateException] if this takes longer than [RumorContainer#withStartupTimeout] allows.
 public final class RumorContainerCluster implements Startable {
 
