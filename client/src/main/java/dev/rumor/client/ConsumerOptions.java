@@ -59,10 +59,15 @@ public record ConsumerOptions(String name, TopicPatterns topics, String from, Op
     ///
     /// @throws IllegalArgumentException with a sentence for the user
     public static String checkName(String name) {
+        return checkName(name, "a consumer");
+    }
+
+    /// Like [#checkName(String)], for another subject, such as `a watch`.
+    public static String checkName(String name, String subject) {
         // A name is a segment of a URL, in which `.` and `..` have another meaning.
         if (!Arguments.required(name, "name").matches("[\\w.-]{1,64}") || name.matches("\\.+")) {
             throw new IllegalArgumentException(
-                    "the name of a consumer must be 1 to 64 of A-Z a-z 0-9 . _ -, and not only dots");
+                    "the name of " + subject + " must be 1 to 64 of A-Z a-z 0-9 . _ -, and not only dots");
         }
         return name;
     }

@@ -25,6 +25,9 @@ public record JobReport(
     /// The limit for the prefixes, and for the signers.
     public static final int MAX_ITEMS = 256;
 
+    /// Takes the place of the job file for a watch with a name, which is a temporary job without files.
+    public static final String NO_FILE = "-";
+
     /// @param cursor of the attempted keys; empty before the first attempt, and if the job cannot run
     /// @param failure empty if the job has applied these keys
     /// @param isBehind whether the job has received newer keys
@@ -71,6 +74,14 @@ public record JobReport(
     /// For an idle job without turns.
     public JobReport(String file, String directory, List<String> prefixes, List<String> signers, Result result) {
         this(file, directory, prefixes, signers, result, Optional.empty(), Activity.IDLE);
+    }
+
+    public static JobReport ofWatch(String prefix, Result result) {
+        return new JobReport(NO_FILE, "", List.of(prefix), List.of(), result);
+    }
+
+    public boolean isWatch() {
+        return file.equals(NO_FILE);
     }
 
     public JobReport with(Result newest) {

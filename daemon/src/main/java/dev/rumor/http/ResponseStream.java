@@ -26,6 +26,8 @@ final class ResponseStream {
     /// Proxies and clients close a connection that is silent for long.
     private static final Part COMMENT = new Part(List.of(Piece.of(":\n\n")), 0, false);
 
+    private static final Part EMPTY_LINE = new Part(List.of(Piece.of("\n")), 0, false);
+
     /// The connection of a stream.
     interface Output {
 
@@ -103,8 +105,8 @@ final class ResponseStream {
     void keepAlive(boolean writesComment) {
         if (!body.isAlive()) {
             output.abortStream(new HttpError(ErrorCode.OVERLOADED, "the node does not respond"));
-        } else if (writesComment) {
-            begin(COMMENT);
+        } else if (writesComment || body.writesEmptyLines()) {
+            begin(writesComment ? COMMENT : EMPTY_LINE);
             writeChunk();
         } else {
             scheduler.markQuiet(this);
@@ -184,7 +186,7 @@ final class ResponseStream {
             begin(waiting);
             waiting = null;
             scheduler.addReady(this);
-        } else if (written == COMMENT) {
+        } else if (written == COMMENT || written == EMPTY_LINE) {
             scheduler.markQuiet(this);
         } else if (written.isLast()) {
             output.endStream();

@@ -24,6 +24,11 @@ public interface StreamedBody {
         return true;
     }
 
+    /// Whether a body of JSON lines needs the server to send its signs of life.
+    default boolean writesEmptyLines() {
+        return false;
+    }
+
     /// Precedes [#close] if the side of the client has closed the connection.
     default void closedByClient() {}
 

@@ -19,6 +19,11 @@ public interface Jobs {
     /// The first report makes the node remember the job. Empty if the client may watch neither keys nor services.
     Optional<JobConnection> connect(String name);
 
+    /// Completes when a wait on any member would count the process. Needs the right to watch the prefix.
+    ///
+    /// @param resumes whether the process has had an earlier stream
+    CompletableFuture<NamedWatch> watch(String name, String prefix, long process, boolean resumes);
+
     /// Returns the jobs of this client, and those whose keys it may get or set. Each member before release 0.6 has one
     /// unknown job without a name.
     ///

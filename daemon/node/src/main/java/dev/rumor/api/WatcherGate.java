@@ -22,6 +22,11 @@ public interface WatcherGate {
     /// @param output the last lines of the command, of which the node keeps the last 2,000 characters; may be empty
     void failed(String cursor, String reason, String output);
 
+    /// A sign of life of a watch with a name, and of no other watcher. Its processes together are one gate: a
+    /// refusal fails it, but a process that starts, ends or is silent does not count while another has accepted
+    /// the values.
+    void processAlive();
+
     /// The watcher has ended. During the soak time, this is a failure unless it returns within seconds.
     void close();
 }

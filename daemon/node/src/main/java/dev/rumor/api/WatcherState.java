@@ -5,6 +5,11 @@ import org.jspecify.annotations.NullMarked;
 /// The state of one watcher, for the doctor and the metrics. Any thread can call these methods.
 @NullMarked
 public interface WatcherState {
+    /// The name of a watcher that is no job of `rumor apply`.
+    static String name(String prefix, String program) {
+        return prefix + "* (" + program + ")";
+    }
+
     /// @param problem why the watcher has not applied the current values; empty if it has
     void report(String problem);
 

@@ -8,6 +8,7 @@ import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -152,7 +153,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
             // A wait does not trust the clocks, which could hide a consumer.
             boolean isOmitted = asksOnce && (isSilent ? !awaited.follows(consumer) : result.state() == State.REMOVED);
             if (!isOmitted && !result.beganLater()) {
-                shown.add(line);
+                // As for temporary consumers, each process that has handled the change has a line.
+                shown.addAll(Collections.nCopies(result.state() == State.HANDLED ? result.processes() : 1, line));
             } else if (!asksOnce && result.state() == State.HANDLED && awaited.follows(consumer)) {
                 ended.add(line);
             }

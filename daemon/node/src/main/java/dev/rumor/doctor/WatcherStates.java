@@ -61,6 +61,7 @@ public final class WatcherStates {
                         interruptions.values().stream().map(Interruption::finding),
                         ofJobs.get().stream())
                 .flatMap(each -> each)
+                .distinct()
                 .sorted(Comparator.comparing(Finding::message))
                 .toList();
     }

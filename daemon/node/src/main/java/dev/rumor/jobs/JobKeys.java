@@ -3,6 +3,7 @@ package dev.rumor.jobs;
 import dev.rumor.api.JobWatch;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.watch.ShownKeys;
@@ -11,6 +12,7 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.usage.ShortText;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec;
@@ -36,10 +38,20 @@ record JobKeys(ShownKeys shown, String cluster) {
 
     /// An invalid cursor proves nothing.
     private Predicate<StateRecordId> receivedAt(String cursor) {
+        return position(cursor).map(map()::receivedAt).orElse(_ -> false);
+    }
+
+    private boolean hasStagedValues(String cursor) {
+        return position(cursor)
+                .filter(each -> !StagedValues.marksIn(each).isEmpty())
+                .isPresent();
+    }
+
+    private Optional<Map<Origin, Long>> position(String cursor) {
         try {
-            return cursor.isEmpty() ? _ -> false : map().receivedAt(new CursorCodec(cluster).decode(cursor));
+            return cursor.isEmpty() ? Optional.empty() : Optional.of(new CursorCodec(cluster).decode(cursor));
         } catch (MalformedException invalid) {
-            return _ -> false;
+            return Optional.empty();
         }
     }
 
@@ -83,13 +95,29 @@ record JobKeys(ShownKeys shown, String cluster) {
                 || value.filter(JobStatus.Change::isStaged).isPresent()) {
             return value;
         }
-        Predicate<StateRecordId> isReceived = receivedAt(result.cursor());
-        Optional<JobStatus.Change> deletion = entries(prefixes)
-                .filter(each -> each.isTombstone() && isReceived.test(each.id()))
+        Optional<JobStatus.Change> deletion = newest(entries(prefixes).filter(KeyEntry::isTombstone), result.cursor());
+        return Stream.concat(value.stream(), deletion.stream()).max(Comparator.comparing(JobStatus.Change::time));
+    }
+
+    /// A watch accepts all values at its cursor or none, so it need not name the newest one.
+    Optional<JobStatus.Change> acceptedByWatch(JobReport.Result result, List<String> prefixes) {
+        if (!result.failure().isEmpty()) {
+            return Optional.empty();
+        }
+        return prefixes.stream()
+                .flatMap(shown.staged()::withPrefix)
+                .filter(_ -> hasStagedValues(result.cursor()))
+                .max(Comparator.comparing(KeyValue::time))
+                .map(each -> describe(new JobReport.Write(each.key(), each.id(), each.time(), true)))
+                .or(() -> newest(entries(prefixes), result.cursor()));
+    }
+
+    private Optional<JobStatus.Change> newest(Stream<KeyEntry> entries, String cursor) {
+        Predicate<StateRecordId> isReceived = receivedAt(cursor);
+        return entries.filter(each -> isReceived.test(each.id()))
                 .max(Comparator.comparingLong(KeyEntry::timestamp))
                 .map(each ->
                         new JobStatus.Change(id(each), Instant.ofEpochMilli(each.wallMillis()), message(each), false));
-        return Stream.concat(value.stream(), deletion.stream()).max(Comparator.comparing(JobStatus.Change::time));
     }
 
     private JobStatus.Change describe(JobReport.Write write) {

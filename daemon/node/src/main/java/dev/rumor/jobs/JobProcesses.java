@@ -87,6 +87,11 @@ final class JobProcesses {
         return processes.values().stream().filter(each -> !each.isConnected() && each.mayRun());
     }
 
+    /// The ids of the processes that have closed their connection within the last seconds.
+    Stream<Long> closed() {
+        return processes.values().stream().filter(each -> !each.mayRun()).map(ProcessState::id);
+    }
+
     boolean lacksOne() {
         return missing().findAny().isPresent();
     }

@@ -14,6 +14,7 @@ import dev.rumor.wire.entries.SavedProcess;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.questions.JobCodec.Answer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,11 @@ final class LocalJob {
     final JobProcesses processes = new JobProcesses();
 
     private final Map<JobConnection, Report> connections = new LinkedHashMap<>();
+
+    /// The last cursor that each process of a watch has accepted; empty after a refusal. A program that has closed
+    /// its connection can be about to connect again, and still uses these values.
+    private final Map<Long, String> accepted = new HashMap<>();
+
     private final LongSupplier nanos;
     private JobEntry entry;
     private Optional<JobStatus.Change> installed = Optional.empty();
@@ -93,9 +99,12 @@ final class LocalJob {
             // The file of the job can return.
             processes.find(report.process().id()).ifPresent(ProcessState::withdrawEnd);
         }
-        boolean hasOtherProcesses =
-                processes.reported(report.process(), !report.result().cursor().isEmpty());
+        // The program of a watch uses its first values before the node learns of this, so it counts at once.
+        boolean hasOtherProcesses = processes.reported(
+                report.process(),
+                report.entry().isWatch() || !report.result().cursor().isEmpty());
         sharedNanos = hasOtherProcesses ? nanos.getAsLong() : sharedNanos;
+        noteAccepted(report, hasOtherProcesses);
         JobEntry before = entry;
         JobEntry newest = JobDescriptions.union(Stream.concat(
                         processes.lacksOne() ? Stream.of(entry) : Stream.of(),
@@ -106,6 +115,16 @@ final class LocalJob {
         refusal = report.result().cursor().isEmpty() ? refusal : "";
         mayHaveChanged &= report.result().cursor().isEmpty() || report.result().isBehind();
         return hasOtherProcesses || !entry.equals(before);
+    }
+
+    private void noteAccepted(Report report, boolean hasOtherProcesses) {
+        if (hasOtherProcesses) {
+            accepted.keySet().removeIf(id -> processes.find(id).isEmpty());
+        }
+        JobReport.Result result = report.result();
+        if (report.entry().isWatch() && !result.cursor().isEmpty()) {
+            accepted.put(report.process().id(), result.failure().isEmpty() ? result.cursor() : "");
+        }
     }
 
     /// The map forgets a deletion after a while, and the message of a write that was replaced. So an earlier answer
@@ -248,7 +267,9 @@ final class LocalJob {
         }
         Answer worst = processes.lacksOne()
                 ? result(ConsumerResult.State.STOPPED, describeStop())
-                : result(ConsumerResult.State.HANDLED, "handled");
+                : processes.closed().map(accepted::get).anyMatch(last -> last != null && !contains.test(last))
+                        ? result(ConsumerResult.State.WAITING, "one of its processes is ending")
+                        : result(ConsumerResult.State.HANDLED, "handled");
         for (Report each : reports().toList()) {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
@@ -265,7 +286,7 @@ final class LocalJob {
                 worst = result(ConsumerResult.State.FAILING, "failing: " + printable(each.problem()));
             }
         }
-        return worst;
+        return isTemporary() ? worst.withProcesses(Math.toIntExact(processes.countWorking())) : worst;
     }
 
     private static Answer result(ConsumerResult.State state, String description) {

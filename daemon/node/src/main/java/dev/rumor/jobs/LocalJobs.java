@@ -217,7 +217,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                 .map(each -> finding(
                         each.entry().name(),
                         each.describeStop(),
-                        "start 'rumor apply' or read its log, or retire the job with: rumor consumers remove "
+                        "start " + (each.entry().isWatch() ? "its program" : "'rumor apply'")
+                                + " or read its log, or retire the job with: rumor consumers remove "
                                 + shellWord(JobStatus.PREFIX + each.entry().name()) + " --host " + self));
         Stream<Finding> surplus = connections.stream()
                 .filter(each -> isLoaded && each.report != null && each.job == null && !each.process.isTemporary())
@@ -421,7 +422,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
                 // A job also runs if its node cannot write.
                 host.changed().whenComplete((_, _) -> registered.complete(null));
             }
-            search(own, current.result(), entry.prefixes());
+            search(own, current.result(), entry);
         }
 
         private boolean mayBeTemporary() {
@@ -479,7 +480,7 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             return isFull ? null : found;
         }
 
-        private void search(LocalJob own, JobReport.Result result, List<String> prefixes) {
+        private void search(LocalJob own, JobReport.Result result, JobEntry entry) {
             if (result.cursor().isEmpty() || result.equals(searched)) {
                 return;
             }
@@ -487,7 +488,9 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
             JobKeys current = keys.get();
 
             Runnable search = () -> {
-                Optional<JobStatus.Change> found = current.installed(result, prefixes);
+                Optional<JobStatus.Change> found = entry.isWatch()
+                        ? current.acceptedByWatch(result, entry.prefixes())
+                        : current.installed(result, entry.prefixes());
                 synchronized (LocalJobs.this) {
                     own.setInstalled(found);
                 }

@@ -2,9 +2,11 @@ package dev.rumor.requests;
 
 import dev.rumor.api.JobConnection;
 import dev.rumor.api.Jobs;
+import dev.rumor.api.NamedWatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.ErrorCode;
@@ -57,6 +59,21 @@ record JobRequests(ClientSession session) implements Jobs {
     @Override
     public Optional<JobConnection> connect(String name) {
         return session.mayWatch() ? Optional.of(feature().local().connect(name, this::rights)) : Optional.empty();
+    }
+
+    @Override
+    public CompletableFuture<NamedWatch> watch(String name, String prefix, long process, boolean resumes) {
+        return session.start(answer -> {
+            Checks.parse(() -> ConsumerOptions.checkName(name, "a watch"));
+            PermittedKeys.check(List.of(prefix), rights());
+            session.ready().whenComplete((_, failure) -> {
+                if (failure == null) {
+                    answer.run(_ -> new WatchProcess(session, name, prefix, process).open(resumes, answer));
+                } else {
+                    answer.failed(NodeException.of(failure));
+                }
+            });
+        });
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.CursorTracker;
+import dev.rumor.consumers.ProcessState;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.StagedValues;
@@ -31,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -38,6 +40,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,8 @@ public final class CommandGates {
 
     /// A watcher reconnects when it reloads its credentials.
     static final Duration RETURN_TIME = Duration.ofSeconds(5);
+
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(ProcessState.SILENCE_SECONDS);
 
     private static final int MAX_GATES = 4_096;
     private static final int MAX_TEXT_CHARACTERS = 120;
@@ -116,24 +121,34 @@ public final class CommandGates {
 
     /// @param isSoaking a watcher may end after the member has become healthy
     synchronized List<Gate> gates(List<String> keys, long mark, BooleanSupplier isSoaking) {
+        Set<Watcher> accepting = commands.stream()
+                .filter(each -> each.isWorkingProcess() && each.applied.contains(mark))
+                .map(each -> each.watcher)
+                .collect(Collectors.toSet());
         List<Gate> gates = new ArrayList<>();
         for (Command each : commands) {
             List<String> covered = each.watched(keys);
             String failure = each.failures.get(mark);
+            boolean isReplaced = failure == null
+                    && each.aliveNanos.isPresent()
+                    && !each.isWorkingProcess()
+                    && accepting.contains(each.watcher);
             if (!covered.isEmpty()
+                    && !isReplaced
                     && (!each.isClosed
                             || failure != null
                             || each.shownAtClose.contains(mark) && isSoaking.getAsBoolean())) {
                 gates.add(each.gate(mark, failure, covered));
             }
         }
-        return gates;
+        return gates.stream().distinct().toList();
     }
 
     synchronized List<CommandUse> uses() {
         ended.values().removeIf(each -> !each.hasRecentFailure());
         return Stream.concat(commands.stream().filter(each -> !each.isClosed), ended.values().stream())
                 .map(Command::use)
+                .distinct()
                 .toList();
     }
 
@@ -190,6 +205,9 @@ public final class CommandGates {
         /// The hash of the cursor in the last result. A cursor can be long, and its parts can have any order.
         private Optional<Long> reported = Optional.empty();
 
+        /// Empty unless this is a process of a watch with a name.
+        private OptionalLong aliveNanos = OptionalLong.empty();
+
         private boolean hasFailed;
         private Optional<Failure> lastFailure = Optional.empty();
 
@@ -206,6 +224,14 @@ public final class CommandGates {
             return scope.isPresent()
                     && name.equals(other.name)
                     && watcher.client().equals(other.watcher.client());
+        }
+
+        /// Whether this is a process of a watch that has had a result, and still gives signs of life.
+        boolean isWorkingProcess() {
+            return aliveNanos.isPresent()
+                    && !isClosed
+                    && (reported.isPresent() || hasFailed)
+                    && nanos.getAsLong() - aliveNanos.getAsLong() <= MAX_SILENCE.toNanos();
         }
 
         boolean continues(Command earlier) {
@@ -331,6 +357,13 @@ public final class CommandGates {
                 String lines = ShortText.last(output, MAX_OUTPUT_CHARACTERS);
                 lastFailure = Optional.of(new Failure(text, lines, !marks.isEmpty(), nanos.getAsLong()));
             });
+        }
+
+        @Override
+        public void processAlive() {
+            synchronized (CommandGates.this) {
+                aliveNanos = OptionalLong.of(nanos.getAsLong());
+            }
         }
 
         @Override

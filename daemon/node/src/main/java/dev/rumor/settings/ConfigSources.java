@@ -29,6 +29,7 @@ public final class ConfigSources {
     private static final Set<String> OTHER_VARIABLES = Set.of(
             FILE_VARIABLE,
             "RUMOR_NODE",
+            "RUMOR_URL",
             "RUMOR_ID",
             "RUMOR_TOPIC",
             "RUMOR_ORIGIN",

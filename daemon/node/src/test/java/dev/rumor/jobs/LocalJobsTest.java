@@ -266,7 +266,7 @@ class LocalJobsTest {
     }
 
     private List<String> results() {
-        return List.copyOf(jobs.map(job -> job.result(_ -> true).state()).values());
+        return List.copyOf(jobs.map(job -> job.result("cursor"::equals).state()).values());
     }
 
     @Test
@@ -338,5 +338,25 @@ class LocalJobsTest {
         run("web", PROXY).close("", true);
         jobs.retain("proxy", new JobFiles("/jobs", List.of()), ClientProcess.create("pod-1", true));
         assertThat(names()).containsExactly("web");
+    }
+
+    private JobConnection watch(ClientProcess process, String cursor) {
+        JobConnection connection = jobs.connect("shop", () -> PROXY);
+        connection.report(JobReport.ofWatch("web/", Result.of(cursor, "")), process, "");
+        return connection;
+    }
+
+    @Test
+    void aWatchThatHasClosedWithOldValuesDelaysAWaitUntilItCannotReturn() {
+        watch(ClientProcess.create("", true), "cursor");
+        watch(ClientProcess.create("", true), "cursor").close("", true);
+        assertThat(results()).containsExactly("handled");
+
+        ClientProcess returning = ClientProcess.create("", true);
+        watch(returning, "old").close("", true);
+        watch(returning, "").close("", true);
+        assertThat(results()).containsExactly("waiting");
+        pass(3);
+        assertThat(results()).containsExactly("handled");
     }
 }

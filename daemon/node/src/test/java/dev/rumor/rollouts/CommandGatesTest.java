@@ -3,6 +3,7 @@ package dev.rumor.rollouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.WatcherGate;
+import dev.rumor.client.KeyScope;
 import dev.rumor.client.security.Rights;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost;
@@ -66,5 +67,54 @@ class CommandGatesTest {
         open("app/").succeeded(CURSOR);
         open("other/").failed(CURSOR, "exit code 1", "");
         assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+    }
+
+    private WatcherGate openProcess() {
+        gates.setShown(Map.of(MARK, Map.of()));
+        WatcherGate gate = gates.open(
+                new CommandGates.Watcher("web", List.of("app/"), "shop", false),
+                Optional.of(KeyScope.all(List.of("app/"))),
+                () -> Rights.ALL);
+        gate.processAlive();
+        return gate;
+    }
+
+    @Test
+    void aProcessOfAWatchThatStartsOrEndsDoesNotCountWhileAnotherHasAccepted() {
+        WatcherGate first = openProcess();
+        WatcherGate second = openProcess();
+        assertThat(verdicts(true)).containsExactly(Verdict.PENDING);
+        first.succeeded(CURSOR);
+        assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+        second.close();
+        nanos.addAndGet(CommandGates.RETURN_TIME.toNanos());
+        assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+
+        first.close();
+        nanos.addAndGet(CommandGates.RETURN_TIME.toNanos());
+        assertThat(verdicts(true)).containsExactly(Verdict.FAILING);
+    }
+
+    @Test
+    void aWatchWaitsForEachWorkingProcessUntilItIsSilent() {
+        WatcherGate first = openProcess();
+        openProcess().succeeded(new CursorCodec("test").encode(Map.of()));
+        first.succeeded(CURSOR);
+        assertThat(verdicts(true)).contains(Verdict.PENDING);
+
+        nanos.addAndGet(Duration.ofSeconds(31).toNanos());
+        first.processAlive();
+        assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+    }
+
+    @Test
+    void aRefusalFailsAWatchAlsoAfterItsProcessHasEnded() {
+        openProcess().succeeded(CURSOR);
+        WatcherGate refusing = openProcess();
+        refusing.failed(CURSOR, "not a flag", "");
+        refusing.close();
+        assertThat(verdicts(true)).contains(Verdict.FAILING);
+        openProcess().succeeded(CURSOR);
+        assertThat(verdicts(true)).contains(Verdict.FAILING);
     }
 }

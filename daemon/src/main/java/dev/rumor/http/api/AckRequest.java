@@ -43,7 +43,7 @@ final class AckRequest {
                 .toList());
     }
 
-    private static Outcome outcome(ApiRequest request) {
+    static Outcome outcome(ApiRequest request) {
         Outcome.Kind kind = HttpError.parse(
                 () -> request.parameter("outcome").map(Outcome.Kind::parse).orElse(Outcome.Kind.HANDLED));
         boolean isHandled = kind == Outcome.Kind.HANDLED;

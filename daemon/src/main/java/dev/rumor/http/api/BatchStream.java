@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.ConsumerStream;
+import dev.rumor.api.NamedWatch;
 import dev.rumor.http.StreamedBody;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,9 +30,16 @@ record BatchStream<T>(Batches<T> batches, Sessions sessions, Runnable onClose, F
     }
 
     @Override
+    public boolean writesEmptyLines() {
+        return batches instanceof NamedWatch;
+    }
+
+    @Override
     public void closedByClient() {
         if (batches instanceof ConsumerStream consumer) {
             consumer.closedByProgram();
+        } else if (batches instanceof NamedWatch watch) {
+            watch.closedByProgram();
         }
     }
 

@@ -99,7 +99,8 @@ final class BroadcastEndpoint {
     static Wait parseWait(ApiRequest request) {
         if (waitsForConsumers(request)) {
             throw HttpError.invalid(
-                    "wait=handled applies only to broadcasts: use local, majority, all or a number of members");
+                    "wait=handled applies only to broadcasts: use local, majority, all or a number of members; to wait"
+                            + " for the programs that use a key, pass the id of the write to GET /v1/handling");
         }
         Optional<String> timeout = request.parameter("within");
         try {

@@ -103,7 +103,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
         return new ApiResponse.WithStreamPlace(() -> open(request, options, connection));
     }
 
-    private static Optional<Long> process(ApiRequest request) {
+    static Optional<Long> process(ApiRequest request) {
         return request.parameter("process").map(text -> {
             if (!text.matches("(?!0{16})[0-9a-f]{16}")) {
                 throw HttpError.invalid(

@@ -129,7 +129,7 @@ final class KeyListEndpoint {
         return part;
     }
 
-    private static int size(KeyEvent event) {
+    static int size(KeyEvent event) {
         return switch (event) {
             case KeyEvent.Changed(KeyValue value) -> KeyEndpoint.size(value);
             case KeyEvent.Conflict(KeyValue lost, KeyValue winner) -> KeyEndpoint.size(lost) + KeyEndpoint.size(winner);

@@ -101,6 +101,7 @@ public final class Routes {
         List<Route> usage = new UsageEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> schemas = new SchemaEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> consumers = new ConsumerEndpoint(sessions, readers, options.isReadOnly()).routes();
+        List<Route> watches = new NamedWatchEndpoint(sessions, options.isReadOnly()).routes();
         List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
@@ -132,7 +133,7 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.of(others, history, usage, schemas, consumers, CursorRoutes.of(records, keyList, keys))
+        return Stream.of(others, history, usage, schemas, consumers, watches, CursorRoutes.of(records, keyList, keys))
                 .flatMap(List::stream)
                 .toList();
     }

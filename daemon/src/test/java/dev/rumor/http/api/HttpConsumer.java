@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import tools.jackson.databind.JsonNode;
 
-/// Reads the lines of a consumer.
+/// Reads the lines of a consumer, or of a watch with a name.
 final class HttpConsumer implements AutoCloseable {
 
     private final HttpClient client =
@@ -23,11 +23,12 @@ final class HttpConsumer implements AutoCloseable {
     private final BufferedReader lines;
 
     HttpConsumer(HttpTestClient http, Rumor node, String name, String query) throws IOException, InterruptedException {
+        this(http, node, "/v1/consumers/" + name + "/records" + query);
+    }
+
+    HttpConsumer(HttpTestClient http, Rumor node, String path) throws IOException, InterruptedException {
         response = client.send(
-                http.request(node, "/v1/consumers/" + name + "/records" + query)
-                        .POST(BodyPublishers.noBody())
-                        .build(),
-                BodyHandlers.ofInputStream());
+                http.request(node, path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofInputStream());
         lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8));
         assertThat(response.statusCode()).isEqualTo(200);
     }

@@ -583,7 +583,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void startHeartbeat(long id) {
         Runnable sendHeartbeat = () -> {
             connection.markActive();
-            reply(new Reply.Keys(id, new KeyBatch(List.of(), false)));
+            reply(new Reply.Keys(id, new KeyBatch(List.of(), false), session.outOfContact()));
         };
         heartbeat = channel.eventLoop()
                 .scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
@@ -601,7 +601,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                             follows
                                     ? new NodeException(ErrorCode.STOPPED, "the node has ended the watch")
                                     : new NodeException(ErrorCode.OVERLOADED, INCOMPLETE_LIST))
-                    : new Reply.Keys(id, batch);
+                    : new Reply.Keys(id, batch, session.outOfContact());
             byte[] frame = ClientCodec.encode(reply);
             post(() -> {
                 heartbeat.cancel(false);

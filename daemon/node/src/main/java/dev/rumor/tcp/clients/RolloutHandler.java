@@ -5,6 +5,7 @@ import dev.rumor.api.JobWatch;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
+import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.wire.clients.Request;
@@ -34,6 +35,7 @@ final class RolloutHandler {
     private boolean resumes;
 
     private boolean isAccepted;
+    private boolean isNamedWatch;
 
     RolloutHandler(Session session) {
         this.session = session;
@@ -52,7 +54,8 @@ final class RolloutHandler {
                 return CompletableFuture.failedFuture(opened.exceptionNow());
             }
             gate = Optional.of(opened.resultNow());
-            String name = job == null ? watch.prefix() + "* (" + watch.gate() + ")" : job.name();
+            gate.filter(_ -> isNamedWatch).ifPresent(WatcherGate::processAlive);
+            String name = job == null ? WatcherState.name(watch.prefix(), watch.gate()) : job.name();
             state = state.or(() -> session.openWatcherState(name, false, job != null));
         }
         resumes = !watch.after().isEmpty();
@@ -79,7 +82,12 @@ final class RolloutHandler {
 
     void report(Request.Watcher report) {
         reportsState = true;
-        state = state.or(() -> session.openWatcherState(report.name(), true, report.isJob()));
+        Optional<JobReport> watch = report.job().filter(JobReport::isWatch);
+        isNamedWatch = watch.isPresent();
+        gate.filter(_ -> isNamedWatch).ifPresent(WatcherGate::processAlive);
+        String name = watch.map(each -> WatcherState.name(String.join(" ", each.prefixes()), report.name()))
+                .orElse(report.name());
+        state = state.or(() -> session.openWatcherState(name, true, report.isJob() && !isNamedWatch));
         state.ifPresent(open -> open.report(report.problem()));
     }
 
@@ -116,6 +124,7 @@ final class RolloutHandler {
         state.ifPresent(WatcherState::close);
         state = Optional.empty();
         reportsState = false;
+        isNamedWatch = false;
         scope = Optional.empty();
         gate.ifPresent(WatcherGate::close);
         gate = Optional.empty();

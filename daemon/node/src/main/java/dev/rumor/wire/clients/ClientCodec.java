@@ -279,7 +279,10 @@ public final class ClientCodec {
             case Reply.Reverted reverted ->
                 message.setRevert(HistoryMapper.toProtobuf(reverted.result(), reverted.waitFor()));
             case Reply.RevertProgress progress -> message.setRevertProgress(HistoryMapper.toProtobuf(progress.step()));
-            case Reply.Keys keys -> message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
+            case Reply.Keys keys -> {
+                message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
+                keys.outOfContact().ifPresent(time -> message.getWatchBuilder().setOutOfContactMs(time.toMillis()));
+            }
             case Reply.Service service ->
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));

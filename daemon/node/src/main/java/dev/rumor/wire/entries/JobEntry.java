@@ -40,6 +40,11 @@ public record JobEntry(
         return file.isEmpty();
     }
 
+    /// See [JobReport#NO_FILE].
+    public boolean isWatch() {
+        return file.equals(JobReport.NO_FILE);
+    }
+
     public boolean uses(String key) {
         return prefixes.stream().anyMatch(key::startsWith);
     }

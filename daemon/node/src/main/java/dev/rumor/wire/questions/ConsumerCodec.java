@@ -63,7 +63,13 @@ public final class ConsumerCodec {
     ///
     /// @param id see [dev.rumor.wire.entries.ConsumerEntry]
     /// @param beganLater see `HandlingAnswer` in questions.proto
-    public record Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
+    /// @param processes more than one only for a temporary job
+    public record Result(
+            long id, ConsumerResult.State state, String description, String reply, boolean beganLater, int processes) {
+
+        public Result(long id, ConsumerResult.State state, String description, String reply, boolean beganLater) {
+            this(id, state, description, reply, beganLater, 1);
+        }
 
         public static Result of(long id, ConsumerResult.State state, String description) {
             return new Result(id, state, description, "", false);

@@ -1,6 +1,7 @@
 package dev.rumor.wire.questions;
 
 import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.protocol.JobMapper;
@@ -51,7 +52,17 @@ public final class JobCodec {
 
     /// @param state the label of a [dev.rumor.client.ConsumerResult.State] for an inquiry about records, and
     ///     otherwise of a [dev.rumor.client.ConsumerStatus.State]
-    public record Answer(String state, String description, Optional<JobStatus.Change> installed) {}
+    /// @param processes for how many processes a result stands
+    public record Answer(String state, String description, Optional<JobStatus.Change> installed, int processes) {
+
+        public Answer(String state, String description, Optional<JobStatus.Change> installed) {
+            this(state, description, installed, 1);
+        }
+
+        public Answer withProcesses(int count) {
+            return new Answer(state, description, installed, Math.max(1, count));
+        }
+    }
 
     private JobCodec() {}
 
@@ -100,6 +111,7 @@ public final class JobCodec {
         answers.forEach((id, each) -> {
             JobsReply.Job.Builder job =
                     reply.addJobsBuilder().setId(id).setState(each.state()).setDescription(each.description());
+            job.setFurtherProcesses(each.processes() - 1);
             each.installed().map(JobMapper::toProtobuf).ifPresent(job::setInstalled);
         });
         return reply;
@@ -124,10 +136,13 @@ public final class JobCodec {
                 JobsReply.getDefaultInstance(),
                 reply -> new ConsumerCodec.Results(
                         reply.getJobsList().stream()
-                                .map(each -> ConsumerCodec.Result.of(
+                                .map(each -> new ConsumerCodec.Result(
                                         each.getId(),
                                         ConsumerMessages.resultState(each.getState()),
-                                        each.getDescription()))
+                                        each.getDescription(),
+                                        "",
+                                        false,
+                                        Math.clamp(each.getFurtherProcesses() + 1L, 1, ConsumerOptions.MAX_TEMPORARY)))
                                 .toList(),
                         reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
     }

@@ -1,0 +1,154 @@
+package dev.rumor.http.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.api.NamedWatch;
+import dev.rumor.client.ClientProcess;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Outcome;
+import dev.rumor.client.json.JsonFormat;
+import dev.rumor.client.json.RolloutJson;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.wire.CursorTracker;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.HttpError;
+import dev.rumor.http.Route;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/// Runs the watches with a name, in the form of consumers: JSON lines on one connection, and their acknowledgements on
+/// another. Used on the HTTP event loop only.
+@NullMarked
+final class NamedWatchEndpoint {
+
+    /// The client is a part of the key, so that no other one can acknowledge for a process.
+    private record WatchKey(String client, String name, long process) {}
+
+    private final Sessions sessions;
+    private final boolean isReadOnly;
+    private final Map<WatchKey, NamedWatch> open = new HashMap<>();
+
+    NamedWatchEndpoint(Sessions sessions, boolean isReadOnly) {
+        this.sessions = sessions;
+        this.isReadOnly = isReadOnly;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.write("POST", "/v1/watches/*/keys", 0, this::watch, "prefix", "process"),
+                Route.write(
+                        "POST",
+                        "/v1/watches/*/ack",
+                        CursorTracker.MAX_CHARACTERS,
+                        this::acknowledge,
+                        "process",
+                        "outcome",
+                        "reason"));
+    }
+
+    private WatchKey key(ApiRequest request, long process) {
+        if (isReadOnly) {
+            throw new HttpError(
+                    ErrorCode.DENIED, "this node refuses to run watches with a name over HTTP (--http-read-only)");
+        }
+        return new WatchKey(
+                request.client().rights().name(), request.pathParameters().getFirst(), process);
+    }
+
+    private ApiResponse watch(ApiRequest request) {
+        Optional<Long> earlier = ConsumerEndpoint.process(request);
+        WatchKey key = key(
+                request, earlier.orElseGet(() -> ClientProcess.create("", true).id()));
+        String prefix = request.parameter("prefix").orElse("");
+        return new ApiResponse.WithStreamPlace(() -> ApiResponse.after(
+                sessions.of(request).jobs().watch(key.name(), prefix, key.process(), earlier.isPresent()),
+                watch -> stream(key, watch)));
+    }
+
+    /// The last result of an earlier stream of the process would delay each wait, so that stream ends.
+    private ApiResponse stream(WatchKey key, NamedWatch watch) {
+        Optional.ofNullable(open.put(key, watch)).ifPresent(NamedWatch::close);
+        return new ApiResponse.Streamed(
+                ApiResponse.JSON_LINES,
+                new BatchStream<>(watch, sessions, () -> open.remove(key, watch), new WatchLines()),
+                true,
+                Map.of("rumor-process", HexFormat.of().toHexDigits(key.process())));
+    }
+
+    private ApiResponse acknowledge(ApiRequest request) {
+        long process = ConsumerEndpoint.process(request)
+                .orElseThrow(() -> HttpError.invalid(
+                        "the parameter 'process' is missing; pass the value of the header Rumor-Process"));
+        WatchKey key = key(request, process);
+        String cursor = new String(request.body(), UTF_8).strip();
+        String refusal = refusal(request);
+        if (cursor.isEmpty() && !refusal.isEmpty()) {
+            throw HttpError.invalid("outcome=failed needs the field 'ack' of the refused values in the body");
+        }
+        NamedWatch watch = open.get(key);
+        if (watch == null) {
+            throw new HttpError(
+                    ErrorCode.NOT_KNOWN,
+                    "the node " + sessions.of(request).localHost().name() + " has no stream of this process for the"
+                            + " watch '" + key.name() + "'; connect again");
+        } else if (cursor.isEmpty()) {
+            watch.signal();
+        } else {
+            watch.acknowledge(cursor, refusal);
+        }
+        return ApiResponse.json(new JsonObject());
+    }
+
+    /// Empty if the program has accepted the values.
+    private static String refusal(ApiRequest request) {
+        Outcome outcome = AckRequest.outcome(request);
+        return switch (outcome.kind()) {
+            case HANDLED -> "";
+            case FAILED -> outcome.text().isEmpty() ? "the program has refused the values" : outcome.text();
+            case SKIPPED, RETRYING -> throw HttpError.invalid("the outcome of a watch must be handled or failed");
+        };
+    }
+
+    /// Encodes the batches of one stream. It begins with a reset, because the process can have earlier values.
+    private static final class WatchLines implements Function<KeyBatch, Part> {
+
+        private boolean hasBegun;
+
+        @Override
+        public Part apply(KeyBatch batch) {
+            List<Piece> pieces = new ArrayList<>();
+            if (!hasBegun) {
+                hasBegun = true;
+                pieces.add(Piece.of(json(new KeyEvent.Reset(), batch) + "\n"));
+            }
+            long bytes = 0;
+            for (KeyEvent event : batch.events()) {
+                if (!(event instanceof KeyEvent.Conflict)) {
+                    pieces.add(new Piece(KeyListEndpoint.size(event), () -> json(event, batch) + "\n"));
+                    bytes += BatchStream.EVENT_BYTES + KeyListEndpoint.size(event);
+                }
+            }
+            return new Part(pieces, bytes, batch.isLast());
+        }
+
+        private static JsonObject json(KeyEvent event, KeyBatch batch) {
+            return switch (event) {
+                case KeyEvent.Changed(KeyValue value) -> RolloutJson.value(value, batch.attributesOf(value));
+                case KeyEvent.Live(String cursor) -> new JsonObject().put("ack", cursor);
+                case KeyEvent.Reset _, KeyEvent.Conflict _ -> JsonFormat.event(event);
+            };
+        }
+    }
+}
