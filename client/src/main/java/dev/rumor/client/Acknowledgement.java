@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.shared.ReaderText;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,19 @@ public record Acknowledgement(RecordId first, int count, boolean reached, Option
     /// @param index 0 for the first record
     public RecordId id(int index) {
         return new RecordId(first.origin(), first.number() + index);
+    }
+
+    /// Returns this result if the wait is reached.
+    ///
+    /// @throws RumorException that names the other members. The records are stored, so do not send them again
+    public Acknowledgement orThrow() {
+        if (reached) {
+            return this;
+        }
+        throw RumorException.waitNotReached(first + " is stored, but "
+                + (missing().isEmpty()
+                        ? "too few members have confirmed it"
+                        : "not yet by " + ReaderText.abridge(missing())));
     }
 
     /// The names of the active members that have not stored all records, as far as the node knows.

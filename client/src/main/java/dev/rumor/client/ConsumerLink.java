@@ -32,6 +32,9 @@ final class ConsumerLink implements AutoCloseable {
 
     private static final long SIGNAL_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// A daemon forgets a temporary consumer after 30 seconds without a signal.
+    private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(25).toNanos();
+
     final Acknowledger acknowledger;
 
     /// Identifies this connection to the daemon.
@@ -53,7 +56,7 @@ final class ConsumerLink implements AutoCloseable {
     private long receivedBytes;
     private long takenBytes;
     private long signalledBytes;
-    private long signalNanos = System.nanoTime();
+    private volatile long signalNanos = System.nanoTime();
 
     /// Waits for the first reply.
     ///
@@ -247,6 +250,11 @@ final class ConsumerLink implements AutoCloseable {
 
     boolean isBroken() {
         return failure != null || acknowledger.failure() != null;
+    }
+
+    /// Whether this process has been suspended for so long that the daemon may have forgotten it.
+    boolean wasSilent() {
+        return System.nanoTime() - signalNanos > MAX_SILENCE_NANOS;
     }
 
     /// @throws RumorException if the consumer was taken over or removed

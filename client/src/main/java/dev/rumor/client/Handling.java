@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.shared.ReaderText;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,6 +13,24 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
     /// Whether there is a consumer, and each one has handled the record.
     public boolean isHandled() {
         return areHandled(consumers);
+    }
+
+    /// Returns this result if it [#isHandled].
+    ///
+    /// @throws RumorException that names the other hosts. The record is stored, so do not send it again
+    public Handling orThrow() {
+        if (isHandled()) {
+            return this;
+        }
+        List<String> reasons = unhandled().stream()
+                .map(each -> (each.host().isEmpty() ? "" : each.host() + " " + each.name() + " ") + each.description())
+                .distinct()
+                .toList();
+        throw RumorException.waitNotReached(id + " is stored, but "
+                + (consumers.isEmpty()
+                        ? "no program uses it"
+                        : "handled on only " + handledHosts() + " of " + hosts() + " hosts: "
+                                + ReaderText.abridge(reasons)));
     }
 
     /// Like [#isHandled], for the results of [RumorClient#awaitJobs].
@@ -40,6 +59,11 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .count();
+    }
+
+    /// The number of consumers and jobs that have handled the record. Each process of a temporary one counts.
+    public static int handledProcesses(List<ConsumerResult> results) {
+        return results.size() - unhandled(results).size();
     }
 
     /// The number of hosts on which each consumer has handled the record.

@@ -22,6 +22,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     private Map<KeyValue, KeyAttributes> attributes = Map.of();
     private List<String> readable = List.of();
     private boolean ended;
+    private volatile boolean isOutOfContact;
 
     private KeyReader(Connection connection, boolean follows) {
         this.connection = connection;
@@ -59,6 +60,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
             KeyMessages.Events received = KeyMessages.fromProtobuf(reply.getWatch());
             attributes = received.attributes();
             readable = List.copyOf(reply.getWatch().getReadableList());
+            isOutOfContact = reply.getWatch().hasOutOfContactMs();
             ended = reply.getWatch().getEnd();
             return received.list().iterator();
         });
@@ -73,6 +75,10 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     /// The `WatchReply.readable` of the last event. Empty if the daemon is too old to name these parts.
     Optional<List<String>> readable() {
         return connection.isBeforeRelease05() ? Optional.empty() : Optional.of(readable);
+    }
+
+    boolean isOutOfContact() {
+        return isOutOfContact;
     }
 
     /// Whether [#next] returns without waiting for the daemon.

@@ -293,6 +293,11 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         return received != null;
     }
 
+    /// Whether the last reply has said that the node cannot reach its cluster. Any thread can call this method.
+    boolean isOutOfContact() {
+        return reconnector.current().isOutOfContact();
+    }
+
     /// Replaces the connection, for example to use a renewed certificate. The watch continues as after a lost
     /// connection, so [#hasNext] fails if the node refuses the new credentials.
     public void reconnect(ConnectOptions connect) {

@@ -36,6 +36,9 @@ final class PendingRequests implements AutoCloseable {
     private static final int MAX_REQUESTS = 1024;
     private static final long CLOSE_NANOS = 1_000_000_000L;
 
+    /// No daemon restarts within this time, so a busy client need not look for the end of its connection.
+    private static final long IDLE_NANOS = 100_000_000L;
+
     /// A request of this size fits into the buffer of the socket, so its write needs no time limit.
     private static final int MAX_SMALL_BYTES = 4 << 10;
 
@@ -65,6 +68,7 @@ final class PendingRequests implements AutoCloseable {
     private volatile Thread receivingCaller;
 
     private long bytes;
+    private long answeredNanos = System.nanoTime();
 
     /// The reason why the connection has ended; null while the connection is open.
     private RumorException failure;
@@ -82,6 +86,26 @@ final class PendingRequests implements AutoCloseable {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /// Whether a new request would certainly fail. No thread reads an idle connection, so this method looks for
+    /// its end.
+    /// The connection must have exchanged the versions.
+    boolean isLost() {
+        lock.lock();
+        try {
+            if (failure == null
+                    && requests.isEmpty()
+                    && receivingCaller == null
+                    && System.nanoTime() - answeredNanos > IDLE_NANOS) {
+                return connection.awaitData(1);
+            }
+            return failure != null;
+        } catch (RumorException lost) {
+            return true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Waits until the limits permit another request, and sends it.
@@ -302,6 +326,7 @@ final class PendingRequests implements AutoCloseable {
             PendingRequest request = requests.remove(id);
             if (request != null) {
                 bytes -= request.bytes;
+                answeredNanos = requests.isEmpty() ? System.nanoTime() : answeredNanos;
                 requestRemoved.signalAll();
             }
             return request;

@@ -135,7 +135,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     @Override
     public boolean isConnected() {
         link.throwIfEnded();
-        return !link.isBroken();
+        return !link.isBroken() && !(process.isTemporary() && link.wasSilent());
     }
 
     @Override

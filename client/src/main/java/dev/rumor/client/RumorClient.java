@@ -3,6 +3,9 @@ package dev.rumor.client;
 import com.google.protobuf.ByteString;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.shared.CallbackConsumer;
+import dev.rumor.client.shared.ClientEnvironment;
+import dev.rumor.client.shared.ValueWatch;
 import dev.rumor.client.wire.ContactChanges;
 import dev.rumor.client.wire.Library;
 import dev.rumor.client.wire.RequestLimits;
@@ -59,7 +62,7 @@ import java.util.stream.Stream;
 ///
 /// You can call all methods from any thread. They wait for the answer of the daemon, except [#broadcastAsync],
 /// and throw a [RumorException] if the request fails. The client never repeats a request. If its connection is
-/// lost, create a new client.
+/// lost, create a new client, unless it comes from [#connect()].
 public final class RumorClient implements AutoCloseable, Release01Client.ClientMethods {
 
     /// The protocol does not permit larger payloads. The limit of a daemon can be lower, see [Status.Limits].
@@ -83,7 +86,10 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private final Address address;
     private final ConnectOptions options;
     private final ClientIdentity identity;
-    private final PendingRequests requests;
+    private final boolean reconnects;
+    private final Object connectionLock = new Object();
+    private volatile PendingRequests requests;
+    private boolean isClosed;
     private final Executor completions = new Completions(CALLBACKS);
 
     private final Object sequenceLock = new Object();
@@ -97,15 +103,64 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private volatile boolean knowsConsumers;
     private volatile boolean hasRelease07;
 
-    private RumorClient(Address address, ConnectOptions options, ClientIdentity identity) {
+    private RumorClient(Address address, ConnectOptions options, ClientIdentity identity, boolean reconnects) {
+        this.reconnects = reconnects;
         this.address = address;
         this.options = options;
         this.identity = identity;
-        this.requests = new PendingRequests(open()).start();
+        this.requests = startRequests();
     }
 
     private Connection open() {
         return Connection.open(address, options, identity);
+    }
+
+    /// The unread answer about the versions would hide the end of an idle connection.
+    private PendingRequests startRequests() {
+        Connection connection = open();
+        if (reconnects) {
+            connection.awaitVersions();
+        }
+        return new PendingRequests(connection).start();
+    }
+
+    private PendingRequests requests() {
+        if (reconnects) {
+            synchronized (connectionLock) {
+                if (!isClosed && requests.isLost()) {
+                    requests.close();
+                    requests = startRequests();
+                }
+            }
+        }
+        return requests;
+    }
+
+    /// Connects to the daemon that the command `rumor` would use: the first one in `RUMOR_NODE` that answers, or
+    /// the one on this host, with the token in `RUMOR_TOKEN_FILE`. After a lost connection, the next request
+    /// connects again.
+    ///
+    /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
+    /// @throws IllegalArgumentException if a variable is invalid
+    public static RumorClient connect() {
+        return connect(System.getenv());
+    }
+
+    /// Like [#connect()], with these variables instead of those of the process.
+    public static RumorClient connect(Map<String, String> variables) {
+        Library.checkProtobuf();
+        var environment = new ClientEnvironment(Map.copyOf(Arguments.required(variables, "variables")), Map.of());
+        var options = new ConnectOptions(
+                Duration.ofSeconds(10), environment.credentials().following(environment::localDaemon));
+        RumorException last = null;
+        for (Address each : environment.nodes()) {
+            try {
+                return new RumorClient(each, options, ClientIdentity.UNNAMED, true);
+            } catch (RumorException unreachable) {
+                last = unreachable;
+            }
+        }
+        throw last;
     }
 
     /// Connects to a node that does not use encryption.
@@ -127,7 +182,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         Arguments.required(address, "address");
         Arguments.required(options, "options");
         Library.checkProtobuf();
-        return new RumorClient(address, options, Arguments.required(identity, "identity"));
+        return new RumorClient(address, options, Arguments.required(identity, "identity"), false);
     }
 
     /// Broadcasts one record and waits until the daemon has stored it.
@@ -150,7 +205,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public Acknowledgement broadcast(String topic, byte[] payload, Wait wait) {
         Arguments.required(payload, "payload");
         ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), wait);
-        return acknowledgement(await(requests.call(request, wait.within())), 1, wait);
+        return acknowledgement(await(requests().call(request, wait.within())), 1, wait);
     }
 
     /// Broadcasts records without waiting for the acknowledgement. The daemon stores either all records of the
@@ -197,7 +252,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     private void awaitTurnInSequence() {
         if (lastInSequence == null) {
-            daemonStopsSequence = await(requests.call(VersionExchange.request(), Duration.ZERO))
+            daemonStopsSequence = await(requests().call(VersionExchange.request(), Duration.ZERO))
                     .hasVersions();
         } else if (!daemonStopsSequence || lastInSequence.isDone()) {
             try {
@@ -213,7 +268,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private CompletableFuture<Acknowledgement> send(ClientRequest.Builder request, int count, Wait wait) {
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
-        return requests.send(request, wait.within())
+        return requests()
+                .send(request, wait.within())
                 .thenApply(reply -> acknowledgement(reply, count, wait))
                 .whenCompleteAsync((result, failure) -> {}, completions);
     }
@@ -344,6 +400,21 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 options,
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary()),
                 log);
+    }
+
+    /// Runs a consumer on a thread of its own, and acknowledges each record after its function has returned. If
+    /// the function throws, the record has failed, and the consumer continues. It reconnects until it is closed,
+    /// taken over or removed, and remains open when this client is closed.
+    ///
+    /// ```java
+    /// client.consume(ConsumerOptions.of("purge", "cache.*").temporary(), this::purge, cache::clear);
+    /// ```
+    ///
+    /// @param onGap is called if the consumer may have missed records
+    public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
+        ClientProcess process =
+                ClientProcess.create("", Arguments.required(options, "options").isTemporary());
+        return CallbackConsumer.start(options.name(), log -> consume(options, process, log), onRecord, onGap);
     }
 
     /// For a sidecar. This method is internal, and can change in any release.
@@ -764,6 +835,29 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return KeyWatch.open(prefix, cursor, nodes(others), options, identity, message -> {});
     }
 
+    /// Keeps the values of a prefix in memory, and returns when it has them. The watch is a temporary job, so
+    /// [#awaitHandling] waits for it, and it is a gate of deployments. It reconnects until it is closed, and
+    /// remains open when this client is closed.
+    ///
+    /// @param name as that of a consumer; all processes of a program use the same one
+    /// @param onChange gets all values before they become visible, at first and after each change. If it throws,
+    ///     the watch refuses the change, and keeps the earlier values
+    /// @throws RumorException if `onChange` has accepted no values within the timeout of this client
+    public WatchedValues watchValues(String prefix, String name, Consumer<Map<String, KeyValue>> onChange) {
+        ClientProcess process = ClientProcess.create("", true);
+        return ValueWatch.start(
+                prefix,
+                name,
+                log -> new RemoteKeySource(prefix, name, process, address, options, identity, log),
+                onChange,
+                options.timeout());
+    }
+
+    /// Like [#watchValues(String, String, Consumer)], and accepts all values.
+    public WatchedValues watchValues(String prefix, String name) {
+        return watchValues(prefix, name, values -> {});
+    }
+
     // --- history
 
     /// Returns one page of the writes that the daemon has of a key or a prefix, the newest first.
@@ -842,10 +936,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 .setRevert(HistoryMessages.toProtobuf(revert, message, wait)
                         .setSkipUnknown(skipUnknown)
                         .setDryRun(isDryRun));
-        CompletableFuture<ClientReply> answer = requests.follow(
-                request,
-                wait.within(),
-                step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
+        CompletableFuture<ClientReply> answer = requests()
+                .follow(
+                        request,
+                        wait.within(),
+                        step -> progress.accept(HistoryMessages.fromProtobuf(step.getRevertProgress())));
         ClientReply reply = VersionExchange.requiring(
                 "a history", address, () -> Connection.checkReply(await(answer), AnsweredCase.REVERT));
         return HistoryMessages.fromProtobuf(reply.getRevert(), wait);
@@ -1222,7 +1317,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Returns the versions of the daemon and of its cluster.
     public Versions versions() {
-        return VersionExchange.versions(await(requests.call(VersionExchange.request(), Duration.ZERO)), this::members);
+        return VersionExchange.versions(
+                await(requests().call(VersionExchange.request(), Duration.ZERO)), this::members);
     }
 
     /// Returns which members have stored a record, as far as the daemon knows.
@@ -1283,7 +1379,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
-        return Connection.checkReply(await(requests.call(request, extraTime)), expected);
+        return Connection.checkReply(await(requests().call(request, extraTime)), expected);
     }
 
     private static <T> T await(CompletableFuture<T> result) {
@@ -1303,6 +1399,9 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Closes the connection. It is unknown whether broadcasts without an acknowledgement were stored.
     @Override
     public void close() {
+        synchronized (connectionLock) {
+            isClosed = true;
+        }
         requests.close();
     }
 }

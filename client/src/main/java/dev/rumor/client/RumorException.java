@@ -69,6 +69,11 @@ public final class RumorException extends RuntimeException implements Release01C
         return new RumorException(Kind.TIMED_OUT, code, message, 0, true, null);
     }
 
+    /// The change is stored, so the application must not repeat it.
+    static RumorException waitNotReached(String message) {
+        return new RumorException(Kind.TIMED_OUT, ErrorCode.OUTCOME_UNKNOWN, message, 0, false, null);
+    }
+
     public Kind kind() {
         return kind;
     }

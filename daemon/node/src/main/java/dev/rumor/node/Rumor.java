@@ -49,6 +49,7 @@ import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.RunningConsumer;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
@@ -57,6 +58,9 @@ import dev.rumor.client.Status;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.WatchedValues;
+import dev.rumor.client.shared.CallbackConsumer;
+import dev.rumor.client.shared.ValueWatch;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Settings;
 import java.io.IOException;
@@ -281,6 +285,13 @@ public final class Rumor implements AutoCloseable {
         return new EmbeddedConsumer(session, requireNonNull(options, "options"));
     }
 
+    /// See [dev.rumor.client.RumorClient#consume(ConsumerOptions, Consumer, Runnable)]. It ends when the node
+    /// stops.
+    public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
+        return CallbackConsumer.start(
+                requireNonNull(options, "options").name(), _ -> consume(options), onRecord, onGap);
+    }
+
     /// See [dev.rumor.client.RumorClient#broadcastHandled].
     public CompletableFuture<Handling> broadcastHandled(String topic, byte[] payload, Duration within) {
         return throwIfInvalid(session.broadcastHandled(
@@ -390,6 +401,18 @@ public final class Rumor implements AutoCloseable {
                         session.callbacks(),
                         listener)
                 .of(session);
+    }
+
+    /// See [dev.rumor.client.RumorClient#watchValues(String, String, Consumer)]. It waits until the node is ready,
+    /// and then up to ten seconds for values that `onChange` accepts. The watch ends when the node stops.
+    public WatchedValues watchValues(String prefix, String name, Consumer<Map<String, KeyValue>> onChange) {
+        return ValueWatch.start(
+                prefix, name, _ -> new EmbeddedKeySource(session, prefix, name), onChange, Duration.ofSeconds(10));
+    }
+
+    /// Like [#watchValues(String, String, Consumer)], and accepts all values.
+    public WatchedValues watchValues(String prefix, String name) {
+        return watchValues(prefix, name, _ -> {});
     }
 
     // --- history

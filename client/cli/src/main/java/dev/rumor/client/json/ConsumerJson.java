@@ -27,6 +27,7 @@ public final class ConsumerJson {
         return json.put("handled", Handling.areHandled(results))
                 .put("hosts", Handling.hosts(results))
                 .put("handled_hosts", Handling.handledHosts(results))
+                .put("processes", Handling.handledProcesses(results))
                 .put("consumers", results.stream().map(ConsumerJson::result).toList());
     }
 

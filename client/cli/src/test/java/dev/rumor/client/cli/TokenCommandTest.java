@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.common.CredentialOptions;
-import dev.rumor.client.cli.common.LocalTokens;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.shared.LocalTokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,6 @@ class TokenCommandTest {
 
     @Test
     void commandsFindTheLocalTokenAndItsAddress() throws IOException {
-        Address standard = Address.parse("127.0.0.1");
         Address node = Address.parse("10.0.0.2");
         Path data = Files.createDirectories(directory.resolve("rumor/default/n1"));
         Token token = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node.host(), node.port());
@@ -75,7 +74,9 @@ class TokenCommandTest {
         assertThat(LocalTokens.find(Map.of("XDG_STATE_HOME", directory.toString())))
                 .extracting(Token::id)
                 .contains(token.id());
-        assertThat(new CredentialOptions(Map.of("RUMOR_DATA_DIR", data.toString())).localNodes(standard))
+        assertThat(new CredentialOptions(Map.of("RUMOR_DATA_DIR", data.toString()))
+                        .values()
+                        .nodes())
                 .containsExactly(node);
     }
 }

@@ -35,7 +35,8 @@ public final class HandlingPrinter {
     public static void print(List<ConsumerResult> results, Output out) {
         out.println("handled on " + Quantity.number(Handling.handledHosts(results)) + " of "
                 + Quantity.number(Handling.hosts(results))
-                + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts"));
+                + (results.stream().anyMatch(each -> each.host().isEmpty()) ? " known hosts" : " hosts")
+                + describeProcesses(results));
         Table unhandled = new Table();
         for (ConsumerResult each : Handling.unhandled(results)) {
             if (each.host().isEmpty()) {
@@ -51,6 +52,17 @@ public final class HandlingPrinter {
             results.forEach(each -> each.reply().ifPresent(text -> addReply(replies, each, text)));
             replies.print(out);
         }
+    }
+
+    /// Only if a name has several processes on a host, because the number of hosts says the same otherwise.
+    private static String describeProcesses(List<ConsumerResult> results) {
+        long names = results.stream()
+                .filter(each -> each.state() == ConsumerResult.State.HANDLED)
+                .map(each -> List.of(each.host(), each.name()))
+                .distinct()
+                .count();
+        int processes = Handling.handledProcesses(results);
+        return processes > names ? " (" + Quantity.number(processes) + " processes)" : "";
     }
 
     /// Each line names its consumer, so that `grep` keeps the host, and no reply can pose as that of another host.

@@ -5,6 +5,7 @@ import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.shared.ClientEnvironment;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
 import java.net.ConnectException;
@@ -19,17 +20,12 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /// The options that every client command has: the node to connect to, the credentials, and the timeout.
 public final class NodeOptions {
-
-    private static final String VARIABLE = "RUMOR_NODE";
-
-    private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
 
     private static final Duration RETRY_TIME = Duration.ofSeconds(2);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -129,7 +125,8 @@ public final class NodeOptions {
 
     public ConnectOptions options() {
         try {
-            return new ConnectOptions(timeout, credentials.credentials().following(this::localAddresses));
+            return new ConnectOptions(
+                    timeout, credentials.values().credentials().following(this::localAddresses));
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(spec.commandLine(), invalid.getMessage());
         }
@@ -145,7 +142,9 @@ public final class NodeOptions {
                 List<Address> local = localAddresses();
                 List<Address> current = first.containsAll(local) ? first : local;
                 Map<String, String> all = new HashMap<>(credentials.environment());
-                all.put(VARIABLE, current.stream().map(Address::toString).collect(Collectors.joining(",")));
+                all.put(
+                        ClientEnvironment.NODE,
+                        current.stream().map(Address::toString).collect(Collectors.joining(",")));
                 return all.entrySet();
             }
         };
@@ -154,8 +153,7 @@ public final class NodeOptions {
     /// Where the local daemon listens now, according to its data directory. Empty if the user has named a node, or
     /// if no such directory exists.
     public List<Address> localAddresses() {
-        boolean isNamed = nodes.getValue() != null || !namedInEnvironment().isEmpty();
-        return isNamed || LocalTokens.find(System.getenv()).isEmpty() ? List.of() : credentials.localNodes(DEFAULT);
+        return nodes.getValue() != null ? List.of() : credentials.values().localDaemon();
     }
 
     /// Empty unless the user has chosen a token.
@@ -171,7 +169,9 @@ public final class NodeOptions {
     public boolean namesSeveral() {
         return addresses().size() > 1
                 && (nodes.getValue() != null
-                        || System.getenv().getOrDefault(VARIABLE, "").contains(","));
+                        || System.getenv()
+                                .getOrDefault(ClientEnvironment.NODE, "")
+                                .contains(","));
     }
 
     /// Contains at least one address.
@@ -180,21 +180,11 @@ public final class NodeOptions {
         return chosen == null ? defaultAddresses() : chosen;
     }
 
-    private static String namedInEnvironment() {
-        return UserText.value(UserText.withoutComment(System.getenv().getOrDefault(VARIABLE, "")));
-    }
-
     private List<Address> defaultAddresses() {
-        String value = namedInEnvironment();
         try {
-            return value.isEmpty()
-                    ? credentials.localNodes(DEFAULT)
-                    : Stream.of(value.split(",", -1))
-                            .map(UserText::value)
-                            .map(Address::parse)
-                            .toList();
+            return credentials.values().nodes();
         } catch (IllegalArgumentException invalid) {
-            throw new ParameterException(spec.commandLine(), VARIABLE + ": " + invalid.getMessage());
+            throw new ParameterException(spec.commandLine(), invalid.getMessage());
         }
     }
 }

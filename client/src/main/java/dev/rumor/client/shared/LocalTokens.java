@@ -1,4 +1,4 @@
-package dev.rumor.client.cli.common;
+package dev.rumor.client.shared;
 
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;

@@ -1,0 +1,66 @@
+package dev.rumor.client;
+
+import dev.rumor.client.shared.ValueWatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// The keys of a daemon for a watch with a name, which it reports as a temporary job without files.
+@NullMarked
+final class RemoteKeySource implements ValueWatch.KeySource {
+
+    private final String prefix;
+    private final WatchReporter reporter;
+    private final KeyWatch watch;
+    private volatile String refusal = "";
+
+    /// Whether the present connection has sent all changes.
+    private volatile boolean isLive;
+
+    RemoteKeySource(
+            String prefix,
+            String name,
+            ClientProcess process,
+            Address node,
+            ConnectOptions connect,
+            ClientIdentity identity,
+            Consumer<String> log) {
+        this.prefix = prefix;
+        reporter = new WatchReporter(name, () -> refusal);
+        reporter.setProcess(process);
+        reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.NONE));
+        watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, reconnection -> {
+            isLive = false;
+            log.accept(reconnection);
+        });
+    }
+
+    @Override
+    public Optional<KeyEvent> next() {
+        return watch.hasNext() ? Optional.of(watch.next()) : Optional.empty();
+    }
+
+    @Override
+    public void acknowledge(String cursor, String newRefusal) {
+        refusal = newRefusal;
+        if (newRefusal.isEmpty()) {
+            watch.reportSuccess(cursor);
+        } else {
+            watch.reportFailure(cursor, newRefusal);
+        }
+        reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.of(cursor, newRefusal)));
+        isLive = true;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return isLive && !watch.isOutOfContact();
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        reporter.close();
+    }
+}
