@@ -1,0 +1,174 @@
+"""The client for threads and forked workers."""
+
+import json
+from base64 import b64encode
+from collections.abc import Callable, Iterable
+from typing import Any, Literal, overload
+
+from ._consumer import Consumer
+from ._http import Http, target
+from ._results import Json, Result, RumorError, WaitError, content, handled, not_text, stored
+from ._settings import File, Settings
+from ._stream import close_streams
+from ._watch import OnChange, Watch
+
+Data = str | bytes
+Wait = Literal["majority", "all", "handled"] | int | None
+
+
+class Rumor:
+    """The client of a daemon. All threads can share it, and it connects at its first use. Times are seconds.
+
+    The defaults of the arguments are RUMOR_URL, RUMOR_TOKEN_FILE and RUMOR_TLS_CA.
+    """
+
+    def __init__(
+        self,
+        url: str | None = None,
+        *,
+        token_file: File | None = None,
+        ca_file: File | None = None,
+        timeout: float = 10,
+    ) -> None:
+        self._http = Http(Settings(url, token_file, ca_file), _checked("timeout", timeout))
+
+    def broadcast(self, topic: str, payload: Data, *, wait: Wait = None, within: float | None = None) -> Result:
+        """Raises WaitError if `wait` is not reached `within` this time, by default 5 s."""
+        return self._write("POST", "/v1/broadcast", _bytes(payload), wait, within, topic=topic)
+
+    def broadcast_many(
+        self, records: Iterable[tuple[str, Data]], *, wait: Wait = None, within: float | None = None
+    ) -> Result:
+        """Stores all of up to 4,096 pairs of topic and payload, or none. The result has the id of the first."""
+        batch = [
+            {"topic": topic, "payload": payload}
+            if isinstance(payload, str)
+            else {"topic": topic, "payload_base64": b64encode(_bytes(payload)).decode()}
+            for topic, payload in records
+        ]
+        return self._write("POST", "/v1/broadcasts", json.dumps(batch, ensure_ascii=False).encode(), wait, within)
+
+    def set(self, key: str, value: Data, *, wait: Wait = None, within: float | None = None) -> Result:
+        """With wait="handled", waits for the jobs and named watches of the key, by default for 60 s."""
+        return self._write_key("PUT", key, _bytes(value), wait, within)
+
+    def delete(self, key: str, *, wait: Wait = None, within: float | None = None) -> Result:
+        """Waits like `set`. The key need not exist."""
+        return self._write_key("DELETE", key, None, wait, within)
+
+    @overload
+    def get(self, key: str, *, binary: Literal[False] = False) -> str | None: ...
+    @overload
+    def get(self, key: str, *, binary: Literal[True]) -> bytes | None: ...
+    def get(self, key: str, *, binary: bool = False) -> Data | None:
+        """Returns None only if the daemon says that the key does not exist."""
+        try:
+            _, value = self._http.if_open().request("GET", target("/v1/keys/" + key))
+            return value if binary else value.decode()
+        except UnicodeDecodeError:
+            raise not_text(key) from None
+        except RumorError as error:
+            if error.code == "not_known":
+                return None
+            raise
+
+    @overload
+    def list(self, prefix: str = "", *, binary: Literal[False] = False) -> dict[str, str]: ...
+    @overload
+    def list(self, prefix: str = "", *, binary: Literal[True]) -> dict[str, bytes]: ...
+    def list(self, prefix: str = "", *, binary: bool = False) -> dict[str, Any]:
+        """Returns the values by their complete keys."""
+        _, data = self._http.if_open().request("GET", target("/v1/keys", prefix=prefix))
+        return {line["key"]: content(line, "value", binary) for line in map(json.loads, data.splitlines())}
+
+    def consume(
+        self,
+        topics: str | Iterable[str],
+        callback: Callable[[Any], object],
+        *,
+        on_gap: Callable[[], object],
+        name: str,
+        durable: bool = False,
+        binary: bool = False,
+        records: bool = False,
+    ) -> Consumer:
+        """Calls `callback` in a thread with each payload, or with `records` with each Record, at least once.
+
+        `on_gap` stands for records that this process has missed. Returns when the daemon counts this process.
+        """
+        consumer = Consumer(self._http, None, topics, callback, on_gap, name, durable, binary, records)
+        consumer._start()
+        return consumer
+
+    @overload
+    def watch(
+        self, prefix: str, *, name: str | None = None, on_change: OnChange[str] = None, binary: Literal[False] = False
+    ) -> Watch[str]: ...
+    @overload
+    def watch(
+        self, prefix: str, *, name: str | None = None, on_change: OnChange[bytes] = None, binary: Literal[True]
+    ) -> Watch[bytes]: ...
+    def watch(
+        self, prefix: str, *, name: str | None = None, on_change: OnChange[Any] = None, binary: bool = False
+    ) -> Watch[Any]:
+        """Returns when it has the values. Writers can wait only for a watch with a `name`.
+
+        `on_change` gets all new values before they are visible. If it raises, the old ones stay, and the wait fails.
+        """
+        watch = Watch(self._http, None, prefix, name, on_change, binary)
+        watch._start()
+        return watch
+
+    def close(self) -> None:
+        """Also closes its consumers and watches."""
+        close_streams(self._http)
+        self._http.close()
+
+    def __enter__(self) -> "Rumor":
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def _write(
+        self, method: str, path: str, body: bytes | None, wait: Wait, within: float | None, **more: str
+    ) -> Result:
+        url = target(path, wait=wait, within=None if within is None else _duration(within), **more)
+        answer = self._json(method, url, body, 0 if wait is None else within or 5)
+        return handled(answer) if wait == "handled" else stored(answer)
+
+    def _write_key(self, method: str, key: str, value: bytes | None, wait: Wait, within: float | None) -> Result:
+        if wait != "handled":
+            return self._write(method, "/v1/keys/" + key, value, wait, within)
+        within = 60 if within is None else _checked("within", within)
+        id = self._write(method, "/v1/keys/" + key, value, None, None).id
+        try:
+            answer = self._json("GET", target("/v1/handling/" + id, within=_duration(within)), None, within)
+        except RumorError as error:
+            raise WaitError(f"{id} is stored, but its wait has failed: {error}", id) from error
+        return handled(answer)
+
+    def _json(self, method: str, url: str, body: bytes | None, wait: float) -> Json:
+        _, data = self._http.if_open().request(method, url, body, wait)
+        try:
+            answer: Json = json.loads(data)
+            answer["id"]
+        except (ValueError, LookupError, TypeError):
+            raise RumorError(f"{data[:80]!r} is no answer of a daemon", "outcome_unknown") from None
+        return answer
+
+
+def _bytes(data: Data) -> bytes:
+    if not isinstance(data, str | bytes | bytearray | memoryview):
+        raise TypeError(f"a payload or value must be str or bytes, not {type(data).__name__}")
+    return data.encode() if isinstance(data, str) else bytes(data)
+
+
+def _checked(name: str, seconds: float) -> float:
+    if not 0.001 <= seconds <= 86_400:
+        raise ValueError(f"{name} must be 0.001 to 86400 seconds, not {seconds}")
+    return seconds
+
+
+def _duration(within: float) -> str:
+    return f"{round(_checked('within', within) * 1000)}ms"

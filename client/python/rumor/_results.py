@@ -1,0 +1,74 @@
+"""The results of requests, and their errors."""
+
+from base64 import b64decode
+from dataclasses import dataclass
+from typing import Any
+
+Json = dict[str, Any]
+
+
+class RumorError(Exception):
+    """A failed request. `code` is that of the daemon, such as "denied", "unreachable" or "outcome_unknown"."""
+
+    def __init__(self, message: str, code: str) -> None:
+        super().__init__(message, code)
+        self.code = code
+
+    def __str__(self) -> str:
+        return str(self.args[0])
+
+
+class WaitError(RumorError):
+    """The write `id` is stored, but `hosts` have not confirmed it. Do not repeat the write."""
+
+    def __init__(self, message: str, id: str, hosts: tuple[str, ...] = ()) -> None:
+        super().__init__(message, "not_reached")
+        self.args = (message, id, hosts)  # pickle passes these to the constructor
+        self.id = id
+        self.hosts = hosts
+
+
+@dataclass(frozen=True)
+class Result:
+    """A successful write. Only wait="handled" counts hosts and processes, and has replies as (host, text)."""
+
+    id: str
+    hosts: int = 0
+    processes: int = 0
+    replies: tuple[tuple[str, str], ...] = ()
+
+
+def stored(answer: Json) -> Result:
+    id, missing = answer["id"], tuple(answer.get("missing", ()))
+    if not answer.get("reached", True):
+        raise WaitError(f"{id} is stored, but not yet on {', '.join(missing) or 'enough members'}", id, missing)
+    return Result(id)
+
+
+def handled(answer: Json) -> Result:
+    id, results = answer["id"], answer["consumers"]
+    if answer["handled"]:
+        replies = tuple((each["host"], each["reply"]) for each in results if "reply" in each)
+        return Result(id, answer["hosts"], answer.get("processes", len(results)), replies)
+    others = [each for each in results if each["state"] != "handled"]
+    reasons = dict.fromkeys(f"{each['host']} {each['name']} {each['description']}".strip() for each in others)
+    raise WaitError(
+        f"{id} is stored, but handled on {answer['handled_hosts']} of {answer['hosts']} hosts: "
+        + ("; ".join(reasons) or "no consumer or watch has received it"),
+        id,
+        tuple(dict.fromkeys(each["host"] for each in others if each["host"])),
+    )
+
+
+def content(line: Json, field: str, binary: bool) -> str | bytes:
+    """Returns the payload or the value of a line. The daemon uses Base64 only for bytes that are no UTF-8."""
+    if field in line:
+        text: str = line[field]
+        return text.encode() if binary else text
+    if binary:
+        return b64decode(line[field + "_base64"])
+    raise not_text(line.get("key") or line["id"])
+
+
+def not_text(subject: str) -> RumorError:
+    return RumorError(f"'{subject}' is no UTF-8 text; read it with binary=True", "invalid")
