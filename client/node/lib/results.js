@@ -1,0 +1,71 @@
+// The results of requests, and their errors.
+
+/** @import { Result } from './types.js' */
+/** @typedef {Record<string, any>} Json */
+
+export class RumorError extends Error {
+  name = 'RumorError';
+
+  /** @param {string} message @param {string} code @param {ErrorOptions} [options] */
+  constructor(message, code, options) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export class WaitError extends RumorError {
+  name = 'WaitError';
+
+  /** @param {string} message @param {string} id @param {string[]} hosts */
+  constructor(message, id, hosts = []) {
+    super(message, 'not_reached');
+    this.id = id;
+    this.hosts = hosts;
+  }
+}
+
+/** @param {Json} answer @returns {Result} */
+export function stored({ id, reached = true, missing = [] }) {
+  if (reached) return { id, hosts: 0, processes: 0, replies: [] };
+  throw new WaitError(`${id} is stored, but not yet on ${missing.join(', ') || 'enough members'}`, id, missing);
+}
+
+/** @param {Json} answer @returns {Result} */
+export function handled(answer) {
+  const { id, hosts } = answer;
+  /** @type {Json[]} */
+  const results = answer.consumers;
+  if (answer.handled) {
+    const replies = results.filter(each => 'reply' in each).map(({ host, reply }) => ({ host, reply }));
+    return { id, hosts, processes: answer.processes ?? results.length, replies };
+  }
+  const others = results.filter(each => each.state !== 'handled');
+  const reasons = new Set(others.map(each => `${each.host} ${each.name} ${each.description}`.trim()));
+  throw new WaitError(
+    `${id} is stored, but handled on ${answer.handled_hosts} of ${hosts} hosts: ` +
+      ([...reasons].join('; ') || 'no consumer or watch has received it'),
+    id,
+    [...new Set(others.map(each => each.host).filter(Boolean))],
+  );
+}
+
+/**
+ * Returns the payload or the value of a line. The daemon uses Base64 only for bytes that are no UTF-8.
+ * @param {Json} line @param {string} field @param {boolean} binary @returns {any}
+ */
+export function content(line, field, binary) {
+  if (field in line) return binary ? Buffer.from(line[field]) : line[field];
+  if (binary) return Buffer.from(line[`${field}_base64`], 'base64');
+  throw notText(line.key ?? line.id);
+}
+
+/** @param {string} subject */
+export function notText(subject) {
+  return new RumorError(`'${subject}' is no UTF-8 text; read it with binary: true`, 'invalid');
+}
+
+/** @param {unknown} error @param {string} context @param {string} code */
+export function asRumorError(error, context, code) {
+  if (error instanceof RumorError) return error;
+  return new RumorError(`${context}: ${error instanceof Error ? error.message : error}`, code, { cause: error });
+}

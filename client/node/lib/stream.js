@@ -1,0 +1,202 @@
+// The common part of consumers and watches: a loop that reads lines and reconnects.
+
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { inspect, types } from 'node:util';
+import { Acks } from './acks.js';
+import { asRumorError, RumorError } from './results.js';
+
+/**
+ * @import { IncomingMessage } from 'node:http'
+ * @import { Failure } from './acks.js'
+ * @import { Connection, Http } from './http.js'
+ * @import { Json } from './results.js'
+ * @typedef {{ http: Http, logger: { warn(message: string): void }, streams: Set<Stream> }} Context
+ *
+ * @typedef {object} Reader The part in which a consumer and a watch differ.
+ * @property {string} label
+ * @property {boolean} [onlyNewestAck]
+ * @property {(connection: Connection, process?: string) => Promise<IncomingMessage>} open
+ * @property {(body: string, failure: Failure, process?: string) => ReturnType<Http['request']>} acknowledge
+ * @property {(line: Json, acks: Acks) => Promise<void> | undefined} handle
+ */
+
+// An idle stream has an empty line every 2 s.
+const MIN_READ_MS = 10_000;
+// Callbacks that never wait would otherwise keep the event loop from the acknowledgements.
+const MAX_TURN_MS = 10;
+
+export class Stream {
+  isCurrent = false;
+  /** @type {RumorError | undefined} */
+  lastError;
+  #closed = new AbortController();
+  /** @type {{ connection: Connection, acks: Acks, isHandling: boolean } | undefined} */
+  #session;
+  /** @type {string | undefined} */
+  #process;
+  #running = Promise.resolve();
+
+  /** @param {Context} context @param {Reader} reader */
+  constructor(context, reader) {
+    if (context.http.ifOpen().settings.urls.length > 1) {
+      throw new TypeError(`${reader.label} belongs to one daemon, so RUMOR_NODE must name only one`);
+    }
+    this.context = context;
+    this.reader = reader;
+  }
+
+  get #isClosed() {
+    return this.#closed.signal.aborted;
+  }
+
+  get connected() {
+    const { connection, acks } = this.#session ?? {};
+    return this.isCurrent && !this.#isClosed && Boolean(connection?.socket.writable) && !acks?.problem();
+  }
+
+  get error() {
+    return this.#session?.acks.problem() ?? this.lastError;
+  }
+
+  async start() {
+    const { timeout } = this.context.http;
+    const deadline = performance.now() + timeout;
+    this.context.streams.add(this);
+    this.#running = this.#run();
+    while (!(this.isCurrent && this.#session && !(this.reader.onlyNewestAck && this.#session.acks.sending))) {
+      if (this.#isClosed || this.lastError?.code === 'invalid' || performance.now() > deadline) {
+        const cause = this.error ?? new RumorError(`it is not ready after ${timeout} ms`, 'unreachable');
+        this.stop();
+        throw new RumorError(`cannot start ${this.reader.label}: ${cause.message}`, cause.code, { cause });
+      }
+      await setTimeout(5);
+    }
+  }
+
+  /** The wait has a limit, because the running callback can be the caller. */
+  async close() {
+    const session = this.#session;
+    this.stop();
+    if (!session) return;
+    await Promise.race([this.#running, setTimeout(this.context.http.timeout, undefined, { ref: false })]);
+    session.connection.socket.destroy();
+  }
+
+  stop() {
+    this.#closed.abort();
+    const session = this.#session;
+    if (session && !session.isHandling) void session.acks.end().then(() => session.connection.socket.destroy());
+  }
+
+  /** @param {RumorError} error */
+  report(error) {
+    if (error.message !== this.lastError?.message)
+      this.context.logger.warn(`rumor: ${this.reader.label}: ${error.message}`);
+    this.lastError = error;
+  }
+
+  async #run() {
+    for (let pause = 0; !this.#isClosed;) {
+      const error = await this.#follow().catch(cause => asRumorError(cause, 'the stream has failed', 'unreachable'));
+      // The daemon keeps a process for 2 s after its connection, so the pauses are shorter.
+      pause = pause && !this.isCurrent ? Math.min(1000, 2 * pause) : 100;
+      this.isCurrent = false;
+      if (!this.#isClosed) this.report(error);
+      await setTimeout(pause * (1 - Math.random() / 2), undefined, { signal: this.#closed.signal }).catch(() => {});
+    }
+    this.context.streams.delete(this);
+  }
+
+  /** Returns the reason for the end of the connection. */
+  async #follow() {
+    const connection = await this.context.http.connect();
+    const timeout = Math.max(this.context.http.timeout, MIN_READ_MS);
+    const sent = performance.now();
+    const acks = new Acks(
+      (body, failure) => this.reader.acknowledge(body, failure, this.#process),
+      !!this.reader.onlyNewestAck,
+    );
+    try {
+      const response = await connection.limit(timeout, this.reader.open(connection, this.#process));
+      this.#process = response.headers['rumor-process']?.toString();
+      acks.accepted(sent, response);
+      this.#session = { connection, acks, isHandling: false };
+      await this.#read(batches(connection, response, timeout), this.#session);
+      return acks.error ?? new RumorError('the daemon has ended the stream', 'unreachable');
+    } catch (error) {
+      return connection.failure(error, 'unreachable');
+    } finally {
+      this.#session = undefined;
+      await acks.end();
+      connection.socket.destroy();
+    }
+  }
+
+  /** @param {AsyncIterable<Json[]>} batches @param {{ acks: Acks, isHandling: boolean }} session */
+  async #read(batches, session) {
+    let drainUntil = Infinity;
+    for await (const lines of batches) {
+      let turnEnd = performance.now() + MAX_TURN_MS;
+      session.isHandling = true;
+      for (const line of lines) {
+        if (this.#isClosed) return;
+        // After a takeover, an acknowledgement can fail first, and only the last line forbids a new connection.
+        if (session.acks.error && !('error' in line)) continue;
+        const pending = this.reader.handle(line, session.acks);
+        if (pending) await pending;
+        if (performance.now() > turnEnd) turnEnd = await setImmediate().then(() => performance.now() + MAX_TURN_MS);
+      }
+      session.isHandling = false;
+      if (session.acks.error) drainUntil = Math.min(drainUntil, performance.now() + 1000);
+      if (this.#isClosed || performance.now() > drainUntil) return;
+    }
+  }
+}
+
+/** The part of a stream that the application sees. */
+export class Handle {
+  #stream;
+
+  /** @param {Stream} stream */
+  constructor(stream) {
+    this.#stream = stream;
+  }
+
+  get connected() {
+    return this.#stream.connected;
+  }
+
+  get error() {
+    return this.#stream.error;
+  }
+
+  close() {
+    return this.#stream.close();
+  }
+}
+
+/**
+ * Returns the complete lines of each read, of JSON lines or of an event stream. Other lines become {}.
+ * @param {Connection} connection @param {IncomingMessage} response @param {number} timeout
+ */
+async function* batches(connection, response, timeout) {
+  const chunks = response.setEncoding('utf8')[Symbol.asyncIterator]();
+  for (let rest = '', chunk; !(chunk = await connection.limit(timeout, chunks.next())).done;) {
+    const lines = `${rest}${chunk.value}`.split('\n');
+    rest = lines.pop() ?? '';
+    yield lines.map(line => (/^(data: )?\{/.test(line) ? JSON.parse(line.slice(line.indexOf('{'))) : {}));
+  }
+}
+
+/** The daemon keeps 200 characters of a reason. @param {unknown} error */
+export function describe(error) {
+  const text = error instanceof RumorError ? error.message : types.isNativeError(error) ? `${error}` : inspect(error);
+  return text.slice(0, 200).toWellFormed();
+}
+
+/** A call of a generator function does nothing, so it must not count as a success. @param {string} name @param {unknown} callback */
+export function checkCallback(name, callback) {
+  if (typeof callback !== 'function' || types.isGeneratorFunction(callback)) {
+    throw new TypeError(`${name} must be a function without yield, not ${inspect(callback)}`);
+  }
+}

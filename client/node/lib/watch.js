@@ -1,0 +1,106 @@
+// Keeps the values of a prefix in memory.
+
+import { isDeepStrictEqual } from 'node:util';
+import { target } from './http.js';
+import { content, RumorError } from './results.js';
+import { checkCallback, describe, Handle, Stream } from './stream.js';
+
+/**
+ * @import { Acks } from './acks.js'
+ * @import { Json } from './results.js'
+ * @import { Watch, WatchOptions } from './types.js'
+ */
+
+/**
+ * @param {import('./stream.js').Context} context @param {string} prefix @param {WatchOptions<any>} options
+ * @returns {Promise<Watch<any>>}
+ */
+export async function watch(context, prefix, { name, onChange = () => {}, binary = false }) {
+  checkCallback('onChange', onChange);
+  const isNamed = name !== undefined;
+  /** @type {Map<string, Json>} */
+  const pending = new Map();
+  /** @type {Map<string, any> | undefined} */
+  let visible;
+
+  const stream = new Stream(context, {
+    label: `the watch of '${prefix}'`,
+    onlyNewestAck: true,
+    open: (connection, process) =>
+      isNamed
+        ? connection.send('POST', target(`/v1/watches/${name}/keys`, { prefix, process }))
+        : connection.send('GET', target('/v1/keys', { prefix, suffixes: true }), undefined, 'text/event-stream'),
+    acknowledge: (body, failure, process) =>
+      isNamed
+        ? context.http.request('POST', target(`/v1/watches/${name}/ack`, { process, ...failure }), body)
+        : context.http.request('GET', '/v1/access'), // the response shows whether the daemon is in contact with its cluster
+    handle(line, acks) {
+      if ('error' in line) throw new RumorError(line.error, line.code ?? 'unreachable');
+      if (line.reset) pending.clear();
+      else if (line.deleted) pending.delete(line.key);
+      else if ('key' in line) pending.set(line.key, line);
+      else if (isNamed ? 'ack' in line : 'cursor' in line || 'cursor_suffix' in line) return apply(line.ack, acks);
+    },
+  });
+
+  /** @param {string} ack @param {Acks} acks */
+  async function apply(ack, acks) {
+    let failure;
+    try {
+      const values = new Map(
+        [...pending].map(([key, line]) => [key.slice(prefix.length), content(line, 'value', binary)]),
+      );
+      if (!isDeepStrictEqual(values, visible)) await onChange(new Map(values));
+      visible = values;
+      stream.lastError = undefined;
+    } catch (cause) {
+      failure = { outcome: 'failed', reason: describe(cause) };
+      stream.report(new RumorError(`the new values are refused: ${failure.reason}`, 'failed', { cause }));
+    }
+    if (isNamed) acks.add(ack, failure);
+    stream.isCurrent = visible !== undefined;
+  }
+
+  await stream.start();
+  return new Values(stream, () => visible ?? new Map());
+}
+
+/** A change replaces the whole map, so an iterator has the values of one moment. @implements {Watch<any>} */
+class Values extends Handle {
+  #current;
+
+  /** @param {Stream} stream @param {() => Map<string, any>} current */
+  constructor(stream, current) {
+    super(stream);
+    this.#current = current;
+  }
+
+  get size() {
+    return this.#current().size;
+  }
+  /** @param {string} key */
+  get(key) {
+    return this.#current().get(key);
+  }
+  /** @param {string} key */
+  has(key) {
+    return this.#current().has(key);
+  }
+  keys() {
+    return this.#current().keys();
+  }
+  values() {
+    return this.#current().values();
+  }
+  entries() {
+    return this.#current().entries();
+  }
+  [Symbol.iterator]() {
+    return this.entries();
+  }
+
+  /** @param {(value: any, key: string, map: this) => void} action @param {unknown} [self] */
+  forEach(action, self) {
+    for (const [key, value] of this) action.call(self, value, key, this);
+  }
+}

@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { Rumor } from '../lib/client.js';
+import { readBearer, Settings } from '../lib/settings.js';
+import { FakeDaemon, until } from './fake-daemon.js';
+
+const options = { name: 'c', onGap() {} };
+const record = (id = '1', payload = 'text') => ({ id, topic: 'news', payload, ack: id });
+
+let directory = '';
+let tokenFile = '';
+/** @type {FakeDaemon} */
+let daemon;
+/** @type {import('../lib/types.js').Rumor} */
+let rumor;
+
+beforeEach(async () => {
+  directory = mkdtempSync(join(tmpdir(), 'rumor-'));
+  tokenFile = join(directory, 'web.token');
+  process.env = { RUMOR_DATA_DIR: directory };
+  daemon = await new FakeDaemon().start();
+  rumor = new Rumor({ url: daemon.url, timeout: 60_000, logger: { warn() {} } });
+});
+
+afterEach(async () => {
+  await rumor.close();
+  daemon.close();
+  rmSync(directory, { recursive: true });
+});
+
+test('finds the daemon', () => {
+  const urls = () => new Settings({}).urls.map(String);
+  assert.deepEqual(urls(), ['http://127.0.0.1:7500/']);
+  process.env.RUMOR_NODE = 'n1, [::1]:7401';
+  assert.deepEqual(urls(), ['https://n1:7500/', 'http://[::1]:7501/']);
+  process.env.RUMOR_URL = 'https://rumor/below/';
+  assert.deepEqual(urls(), ['https://rumor/below/']);
+});
+
+test('refuses bad settings', async () => {
+  assert.throws(() => new Rumor({ url: 'localhost:7500' }), /no URL/);
+  assert.throws(() => new Rumor({ url: 'http://n1:7500', tokenFile }), /unencrypted/);
+  process.env.RUMOR_NODE = 'n1,n2';
+  await assert.rejects(new Rumor().watch('flags/'), /only one/);
+});
+
+test('reads token files', () => {
+  assert.throws(() => readBearer(tokenFile), /cannot read the token file/);
+  for (const text of ['\ufeffbearer a-_1\r\n', '# bearer old\nname web\n  bearer\ta-_1 # new']) {
+    writeFileSync(tokenFile, text);
+    assert.equal(readBearer(tokenFile), 'a-_1');
+  }
+  writeFileSync(tokenFile, 'bearer\nkey secret\n');
+  assert.throws(() => readBearer(tokenFile), /no valid line 'bearer'/);
+});
+
+test('rereads a rotated token', async () => {
+  rumor = new Rumor({ url: daemon.url, tokenFile });
+  for (const bearer of ['old', 'new']) {
+    writeFileSync(tokenFile, `bearer ${bearer}\n`);
+    await rumor.set('key', 'value');
+  }
+  assert.deepEqual(
+    daemon.requests.map(each => each.authorization),
+    ['Bearer old', 'Bearer new'],
+  );
+});
+
+test('status 202 names the hosts', async () => {
+  daemon.answers = [[202, { id: 'n1~a/7', reached: false, missing: ['n2'] }]];
+  await assert.rejects(rumor.broadcast('news', '', { wait: 'all' }), {
+    name: 'WaitError',
+    id: 'n1~a/7',
+    hosts: ['n2'],
+  });
+});
+
+test('a lost write is not repeated', async () => {
+  daemon.answers = [
+    [0, ''],
+    [502, 'Bad Gateway'],
+    [200, '<html>'],
+  ];
+  for (let count = 0; count < 3; count++) await assert.rejects(rumor.set('key', 'value'), { code: 'outcome_unknown' });
+  assert.equal(daemon.requests.length, 3);
+});
+
+test('a lost wait keeps the id', async () => {
+  daemon.answers = [
+    [201, { id: 'n1~a/7' }],
+    [0, ''],
+  ];
+  await assert.rejects(rumor.set('key', 'value', { wait: 'handled' }), { name: 'WaitError', id: 'n1~a/7' });
+});
+
+test('only the daemon says that a key is absent', async () => {
+  daemon.answers = [
+    [404, { code: 'not_known', detail: 'no such key' }],
+    [404, 'Not Found'],
+  ];
+  assert.equal(await rumor.get('key'), undefined);
+  await assert.rejects(rumor.get('key'), { code: 'unreachable' });
+});
+
+test('checks a write before it is sent', async () => {
+  // @ts-expect-error: JavaScript can pass it
+  await assert.rejects(rumor.set('key', undefined), TypeError);
+  await assert.rejects(rumor.set('key', '\ud800'), TypeError);
+  await assert.rejects(rumor.set('key', 'value', { wait: 'handled', within: 0 }), RangeError);
+  assert.deepEqual(daemon.requests, []);
+});
+
+test('acknowledges after the callback and at close', async () => {
+  let mayEnd = false;
+  daemon.firstLines = ['', record()];
+  const consumer = await rumor.consume('news', () => until(() => mayEnd), options);
+  await until(() => daemon.requests.length > 1); // a sign of life
+  assert.deepEqual(daemon.acks, []);
+  void setTimeout(50).then(() => (mayEnd = true));
+  await consumer.close();
+  assert.deepEqual(daemon.acks, [['1', null]]);
+});
+
+test('fails a record and continues', async () => {
+  daemon.firstLines = ['', record(), { id: '2', topic: 'news', payload_base64: '/w==', ack: '2' }, record('3', '3')];
+  await rumor.consume('news', async payload => BigInt(payload), options);
+  await until(() => daemon.acks.length === 3);
+  assert.deepEqual(daemon.acks, [
+    ['1', 'failed'],
+    ['2', 'failed'],
+    ['3', null],
+  ]);
+});
+
+test('a forgotten process is connected only after onGap', async () => {
+  let calls = 0;
+  const consumer = await rumor.consume('news', String, { name: 'c', onGap: () => assert.equal(++calls, 2) });
+  daemon.firstLines = ['', '', record()];
+  (await daemon.nextStream()).end();
+  for (const outcome of ['retrying', null]) {
+    const stream = await daemon.nextStream();
+    daemon.consumer = 'continued';
+    assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
+    stream.send({ gap: {}, ack: 'gap' });
+    assert.deepEqual(await daemon.nextAck(), ['gap', outcome]);
+  }
+  assert.ok(consumer.connected);
+  assert.ok(daemon.requests.slice(1).every(each => each.query.get('process') === 'process-1'));
+});
+
+test('is cut off by silence and with its daemon', async context => {
+  const consumer = await rumor.consume('news', String, options);
+  assert.ok(consumer.connected);
+  const later = performance.now() + 21_000;
+  const clock = context.mock.method(performance, 'now', () => later);
+  assert.equal(consumer.connected, false);
+  clock.mock.restore();
+  daemon.headers = { 'rumor-out-of-contact': '5' };
+  (await daemon.nextStream()).send(record());
+  await until(() => !consumer.connected);
+  assert.match(String(consumer.error), /out of contact/);
+});
+
+test('a refused acknowledgement does not hide a takeover', async () => {
+  const consumer = await rumor.consume('news', String, { ...options, durable: true });
+  daemon.answers = [[404, { code: 'not_known', detail: 'no such process' }]];
+  const stream = await daemon.nextStream();
+  stream.send(record());
+  await until(() => consumer.error);
+  stream.send({ error: 'taken over', code: 'condition_failed' });
+  await until(() => consumer.error?.code === 'condition_failed');
+  assert.deepEqual(daemon.streams, []);
+});
+
+test('a watch changes at once, and keeps its values after a refusal', async () => {
+  /** @type {unknown[]} */
+  const seen = [];
+  daemon.firstLines = [{ reset: true }, { key: 'f/b', value: '1' }, { ack: '1' }];
+  const flags = await rumor.watch('f/', {
+    name: 'w',
+    onChange: values => seen.push([...values]) && BigInt(values.get('b') ?? ''),
+  });
+  assert.deepEqual(daemon.acks.shift(), ['1', null]);
+  const stream = await daemon.nextStream();
+  for (const [value, outcome, visible] of [
+    ['x', 'failed', '1'],
+    ['1', null, '1'],
+    ['2', null, '2'],
+  ]) {
+    stream.send({ key: 'f/b', deleted: true }, { key: 'f/b', value }, { ack: value });
+    assert.deepEqual([await daemon.nextAck(), [...flags]], [[value, outcome], [['b', visible]]]);
+  }
+  assert.deepEqual(seen, [[['b', '1']], [['b', 'x']], [['b', '2']]]);
+});
