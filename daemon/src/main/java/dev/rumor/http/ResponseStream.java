@@ -24,7 +24,7 @@ final class ResponseStream {
     private static final int CHUNK_BYTES = 64 << 10;
 
     /// Proxies and clients close a connection that is silent for long.
-    private static final Part COMMENT = new Part(List.of(Piece.of(":\n\n")), 0, false);
+    private static final Part COMMENT = new Part(List.of(Piece.COMMENT), 0, false);
 
     private static final Part EMPTY_LINE = new Part(List.of(Piece.of("\n")), 0, false);
 

@@ -84,10 +84,12 @@ final class Responses {
         return date.text();
     }
 
+    /// Without a charset, some libraries decode lines as Latin-1, or guess.
     private static HttpHeaders commonHeaders(String type) {
+        boolean hasLines = type.equals(ApiResponse.EVENT_STREAM) || type.equals(ApiResponse.JSON_LINES);
         return HEADERS.newHeaders()
                 .add(HttpHeaderNames.DATE, date())
-                .add(HttpHeaderNames.CONTENT_TYPE, type)
+                .add(HttpHeaderNames.CONTENT_TYPE, hasLines ? type + "; charset=utf-8" : type)
                 .add(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
                 .add(TYPE_OPTIONS, NO_SNIFF)
                 .add(RESOURCE_POLICY, SAME_ORIGIN);

@@ -43,6 +43,9 @@ public interface StreamedBody {
     /// A line or an event. It is encoded when the first response needs it.
     final class Piece {
 
+        /// A sign of life in an event stream. No empty line follows, because some libraries return an event for it.
+        public static final Piece COMMENT = of(":\n");
+
         private final int dataBytes;
         private final Supplier<String> encoder;
         private volatile byte @Nullable [] encoded;

@@ -17,6 +17,7 @@ import dev.rumor.http.Route;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Reads records. Each client occupies the memory of one batch: the node reads the next batch from the log when
@@ -70,6 +71,7 @@ final class RecordEndpoint {
     /// All retained records after a cursor, and then new records, as server-sent events.
     ApiResponse stream(ApiRequest request) {
         String from = request.header("last-event-id")
+                .filter(id -> !id.isEmpty())
                 .or(() -> request.parameter("from"))
                 .orElse(ReadOptions.now().from());
         return stream(request, from);
@@ -85,7 +87,7 @@ final class RecordEndpoint {
     }
 
     private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
-        Encoder encoder = new Encoder(asEvents, KeyEndpoint.flag(request, "suffixes"));
+        Encoder encoder = new Encoder(asEvents, KeyEndpoint.flag(request, "suffixes"), isEventSource(request));
         ReadOptions options = new ReadOptions(from, request.parameter("topic"), limit);
         Session session = sessions.of(request).withCursorSuffixes();
         Function<RecordBatch, Part> parts = KeyEndpoint.flag(request, "contact")
@@ -100,6 +102,12 @@ final class RecordEndpoint {
                     asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
                     new BatchStream<>(batches, sessions, release, parts));
         });
+    }
+
+    /// The standard of `EventSource` prescribes a `fetch` that bypasses caches, which results in these two headers.
+    private static boolean isEventSource(ApiRequest request) {
+        return request.header("sec-fetch-mode").isPresent()
+                && request.header("cache-control").equals(Optional.of("no-cache"));
     }
 
     static TopicPatterns topics(ApiRequest request) {
@@ -130,12 +138,14 @@ final class RecordEndpoint {
         private final boolean asEvents;
 
         private final boolean usesSuffixes;
+        private final boolean isEventSource;
         private final CursorTracker position = new CursorTracker("");
         private String sentCursor = "";
 
-        Encoder(boolean asEvents, boolean usesSuffixes) {
+        Encoder(boolean asEvents, boolean usesSuffixes, boolean isEventSource) {
             this.asEvents = asEvents;
             this.usesSuffixes = usesSuffixes;
+            this.isEventSource = isEventSource;
         }
 
         Part part(RecordBatch batch) {
@@ -151,7 +161,7 @@ final class RecordEndpoint {
                     batch.isLast());
         }
 
-        /// Only gaps have an event name, because `EventSource.onmessage` receives only events without a name.
+        /// Records have no event name, because `EventSource.onmessage` receives only events without a name.
         private Piece piece(ReadEvent event) {
             sentCursor = event.cursor();
             return new Piece(payloadBytes(event), () -> {
@@ -165,14 +175,20 @@ final class RecordEndpoint {
         private Piece keepAlive() {
             String cursor = usesSuffixes ? position.cursorOrSuffix() : position.cursor();
             if (cursor.isEmpty() || cursor.equals(sentCursor)) {
-                return Piece.of(":\n\n");
+                return Piece.COMMENT;
             }
             sentCursor = cursor;
-            // Older clients take every event with data for a record or a gap.
-            String event = usesSuffixes
-                    ? "event: cursor\ndata: " + JsonFormat.withCursor(new JsonObject(), cursor) + "\n"
-                    : "";
-            return Piece.of(idLine(cursor) + event + "\n");
+            return Piece.of(idLine(cursor) + "event: cursor\n" + cursorData(cursor) + "\n");
+        }
+
+        /// Older clients take every event with data for a record or a gap. But the package `eventsource` of
+        /// Node.js ignores the id of an event without data, and would lose records when it reconnects. So an
+        /// `EventSource`, which delivers a named event only to its listeners, gets an empty field.
+        private String cursorData(String cursor) {
+            if (usesSuffixes) {
+                return "data: " + JsonFormat.withCursor(new JsonObject(), cursor) + "\n";
+            }
+            return isEventSource ? "data\n" : "";
         }
 
         private String idLine(String cursor) {

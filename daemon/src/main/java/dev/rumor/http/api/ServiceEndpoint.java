@@ -93,7 +93,7 @@ final class ServiceEndpoint {
             latest = new CompletableFuture<>();
             // Each part delays the comment that keeps the connection open, so a part must not be empty.
             return isUnchanged
-                    ? new Part(List.of(Piece.of(":\n\n")), 0, false)
+                    ? new Part(List.of(Piece.COMMENT), 0, false)
                     : JsonArrays.event(instances, ServiceJson::instance);
         }
 

@@ -34,14 +34,14 @@ final class EventStreamClient implements AutoCloseable {
         assertThat(lines.readLine()).isEqualTo("HTTP/1.1 200 OK");
     }
 
-    /// The lines of the next event that has data.
+    /// The lines of the next event that has data, without comments.
     List<String> event() throws IOException {
         List<String> event = new ArrayList<>();
         while (event.isEmpty() || !event.getLast().startsWith("data: ")) {
             String line = lines.readLine();
             if (line.isEmpty()) {
                 event.clear();
-            } else {
+            } else if (!line.startsWith(":")) {
                 event.add(line);
                 id = line.startsWith("id: ") ? line.substring("id: ".length()) : id;
             }

@@ -600,11 +600,11 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         try (RawHttpClient client = client()) {
             client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
-            client.readUntil(":\n\n");
-            client.readUntil(":\n\n");
+            client.readUntil(":\n");
+            client.readUntil(":\n");
             receivers.take().accept(() -> part("data: 1\n\n", false));
             client.readUntil("data: 1\n\n");
-            client.readUntil(":\n\n");
+            client.readUntil(":\n");
         }
         await().until(() -> closedBodies.get() == 1 && server.streams() == 0);
     }
@@ -614,7 +614,7 @@ class HttpServerIT {
         quietTime = Duration.ofMillis(20);
         start(LONG_TIMEOUT);
         try (RawHttpClient client = client()) {
-            client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readUntil(":\n\n");
+            client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readUntil(":\n");
             isSourceAlive = false;
             assertThat(client.readAll()).doesNotEndWith("0\r\n\r\n");
             await().until(() -> closedBodies.get() == 1 && server.streams() == 0);
