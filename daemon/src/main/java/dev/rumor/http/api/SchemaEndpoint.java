@@ -49,12 +49,13 @@ record SchemaEndpoint(Sessions sessions, boolean isReadOnly) {
         String format = request.parameter("format").orElse(SchemaRule.JSON_SCHEMA);
         String schema =
                 Utf8.decode(request.body()).orElseThrow(() -> HttpError.invalid("the schema is not valid UTF-8"));
-        if (format.equals(SchemaRule.JSON_SCHEMA) == schema.isEmpty()) {
+        // A generated Go client cannot send an empty body.
+        if (format.equals(SchemaRule.JSON_SCHEMA) == schema.isBlank()) {
             throw HttpError.invalid(
                     "a rule needs either a JSON Schema as the body, or the parameter 'format' with one of "
                             + String.join(", ", SchemaRule.FORMATS));
         }
-        return new SchemaRule(request.pathParameters().getFirst(), format, schema);
+        return new SchemaRule(request.pathParameters().getFirst(), format, schema.isBlank() ? "" : schema);
     }
 
     private ApiResponse delete(ApiRequest request) {

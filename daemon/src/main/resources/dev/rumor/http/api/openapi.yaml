@@ -16,7 +16,14 @@ info:
     To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
     another origin are refused. A request without exactly one valid `Host` header is answered with 400.
 
-    A URL must be UTF-8, and a body must not have a `Content-Range`. Otherwise the status is 400.
+    A URL must be UTF-8, and a body must not have a `Content-Range`. Otherwise the status is 400. The node ignores
+    the `Content-Type` of a request. A body that is not JSON can be empty, unless its description says otherwise.
+
+    Any request can also get a `Problem` with status 413 for an unexpected body, 414 or 431 for a URL or headers of more
+    than 32 KiB, or 500 after an internal error.
+
+    A generated client returns a list of JSON lines as bytes, and `contentSchema` describes each line. It cannot read
+    an endless response. It also treats status 202 as a success, so check `reached` or `handled` after a wait.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -54,9 +61,11 @@ paths:
           schema: { type: string, pattern: "^(local|majority|all|handled|[0-9]{1,5})$", default: local }
         - { $ref: "#/components/parameters/within" }
       requestBody:
-        description: The payload. Its largest size is `limits.max_payload` in the status of the node.
+        description: The bytes of the payload, at most `limits.max_payload` in the status of the node.
+        required: true
         content:
-          "*/*": {}
+          application/octet-stream:
+            schema: { type: string, format: binary }
       responses:
         "201":
           description: |
@@ -112,7 +121,7 @@ paths:
               type: array
               minItems: 1
               maxItems: 4096
-              items: { $ref: "#/components/schemas/NewRecord" }
+              items: { $ref: "#/components/schemas/BatchRecord" }
       responses:
         "201":
           description: |
@@ -161,6 +170,11 @@ paths:
         - { $ref: "#/components/parameters/stable" }
         - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/suffixes" }
+        - name: Accept
+          in: header
+          required: true
+          description: Only a generated client needs this header, because it would otherwise ask for both types.
+          schema: { type: string, enum: [application/x-ndjson, text/event-stream] }
         - name: Last-Event-ID
           in: header
           description: The cursor to continue after, at most 32 KiB. Only for server-sent events.
@@ -170,7 +184,7 @@ paths:
           description: The keys. For server-sent events, the schema describes the data of each event.
           content:
             application/x-ndjson:
-              schema: { $ref: "#/components/schemas/KeyValue" }
+              schema: { type: string, format: binary, contentSchema: { $ref: "#/components/schemas/KeyValue" } }
             text/event-stream:
               schema: { $ref: "#/components/schemas/KeyEvent" }
         "400": { $ref: "#/components/responses/Problem" }
@@ -193,6 +207,7 @@ paths:
         - { $ref: "#/components/parameters/stable" }
         - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/latestWrites" }
+        - { $ref: "#/components/parameters/acceptJson" }
         - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
           in: header
@@ -206,10 +221,10 @@ paths:
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
           content:
-            application/octet-stream:
-              schema: { contentMediaType: application/octet-stream }
             application/json:
               schema: { $ref: "#/components/schemas/KeyValue" }
+            application/octet-stream:
+              schema: { contentMediaType: application/octet-stream }
             application/x-ndjson:
               schema: { $ref: "#/components/schemas/KeyValue" }
         "304":
@@ -256,9 +271,11 @@ paths:
             none of them.
           schema: { type: string }
       requestBody:
-        description: The value. Its largest size is `limits.max_payload` in the status of the node.
+        description: The bytes of the value, at most `limits.max_payload` in the status of the node.
+        required: true
         content:
-          "*/*": {}
+          application/octet-stream:
+            schema: { type: string, format: binary }
       responses:
         "200":
           description: This node and the requested number of members have replaced the value.
@@ -518,7 +535,7 @@ paths:
           description: The records, one per line.
           content:
             application/x-ndjson:
-              schema: { $ref: "#/components/schemas/Event" }
+              schema: { type: string, format: binary, contentSchema: { $ref: "#/components/schemas/Event" } }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -577,13 +594,16 @@ paths:
         with the last id in `Last-Event-ID` (browsers do this) continues without loss and without duplicates. If
         the cursor has more than 32 KiB, or 4 KiB with `suffixes`, the id is `too-long`, and the node refuses it.
 
+        An event named `cursor` reports a position that has changed without a record. It has JSON data only with
+        `suffixes`.
+
         Stored records come first, ordered by time. New records follow in the order in which they arrive at this node.
 
         A new node answers a request from `now` with 503 until it has met its cluster.
       parameters:
         - name: Last-Event-ID
           in: header
-          description: The cursor to continue after, at most 32 KiB. It overrides `from`.
+          description: The cursor to continue after, at most 32 KiB. It overrides `from`, unless it is empty.
           schema: { type: string }
         - name: from
           in: query
@@ -620,7 +640,7 @@ paths:
           description: The records, one per line.
           content:
             application/x-ndjson:
-              schema: { $ref: "#/components/schemas/Event" }
+              schema: { type: string, format: binary, contentSchema: { $ref: "#/components/schemas/Event" } }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -686,15 +706,16 @@ paths:
         - { $ref: "#/components/parameters/stable" }
         - { $ref: "#/components/parameters/inspect" }
         - { $ref: "#/components/parameters/latestWrites" }
+        - { $ref: "#/components/parameters/acceptJson" }
       requestBody: { $ref: "#/components/requestBodies/Cursor" }
       responses:
         "200":
           description: The value.
           content:
-            application/octet-stream:
-              schema: { contentMediaType: application/octet-stream }
             application/json:
               schema: { $ref: "#/components/schemas/KeyValue" }
+            application/octet-stream:
+              schema: { contentMediaType: application/octet-stream }
             application/x-ndjson:
               schema: { $ref: "#/components/schemas/KeyValue" }
         "400": { $ref: "#/components/responses/Problem" }
@@ -929,8 +950,10 @@ paths:
         description: |
           The fields `ack` of 1 to 1,000 lines, separated by white space. With `process`, an empty body is a sign of
           life.
+        required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "200":
           description: The node has accepted all ids.
@@ -992,6 +1015,7 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Status" }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -1051,6 +1075,7 @@ paths:
               schema:
                 type: array
                 items: { $ref: "#/components/schemas/Member" }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -1071,6 +1096,7 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/MemberDiagnosis" }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
@@ -1088,6 +1114,7 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/DoctorReport" }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -1230,8 +1257,10 @@ paths:
         - { $ref: "#/components/parameters/status" }
       requestBody:
         description: The output of the check.
+        required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "200": { $ref: "#/components/responses/Stored" }
         "400": { $ref: "#/components/responses/Problem" }
@@ -1263,8 +1292,10 @@ paths:
       summary: Make all instances of this member critical.
       requestBody:
         description: The reason, at most 512 characters.
+        required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "200": { $ref: "#/components/responses/Stored" }
         "400": { $ref: "#/components/responses/Problem" }
@@ -1296,8 +1327,10 @@ paths:
         - { $ref: "#/components/parameters/id" }
       requestBody:
         description: The reason, at most 512 characters.
+        required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "200": { $ref: "#/components/responses/Stored" }
         "400": { $ref: "#/components/responses/Problem" }
@@ -1435,6 +1468,7 @@ paths:
           in: query
           description: Answer when the rollout has ended, or after this time, for example `10m`. At most `24h`.
           schema: { type: string }
+        - { name: If-None-Match, in: header, description: The `ETag` of a known state., schema: { type: string } }
       responses:
         "200": { $ref: "#/components/responses/Rollout" }
         "304":
@@ -1668,7 +1702,7 @@ paths:
         - { $ref: "#/components/parameters/pattern" }
         - name: format
           in: query
-          description: Only `json-schema` has a body. The other formats check the syntax.
+          description: Only `json-schema` has a body other than white space. The other formats check the syntax.
           schema: { enum: [json, yaml, toml, number, json-schema], default: json-schema }
         - { $ref: "#/components/parameters/message" }
         - { $ref: "#/components/parameters/author" }
@@ -1676,8 +1710,10 @@ paths:
         - { $ref: "#/components/parameters/within" }
       requestBody:
         description: A JSON Schema in JSON or YAML, of at most 256 KiB and without remote references.
+        required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "200":
           description: The rule is stored, even if existing values break it.
@@ -1739,6 +1775,7 @@ paths:
                 oneOf:
                   - { $ref: "#/components/schemas/Cluster" }
                   - { $ref: "#/components/schemas/Spread" }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -1752,7 +1789,8 @@ paths:
         description: A number of 1 to 18 digits.
         required: true
         content:
-          "*/*": {}
+          text/plain:
+            schema: { type: string }
       responses:
         "201":
           description: This node has stored the record.
@@ -1778,7 +1816,8 @@ paths:
           description: The node responds.
           content:
             text/plain; charset=utf-8:
-              schema: { const: "live\n" }
+              schema: { type: string, pattern: "^live\\n$" }
+        "400": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /ready:
     get:
@@ -1793,7 +1832,8 @@ paths:
             synchronised is also ready while no member is connected.
           content:
             text/plain; charset=utf-8:
-              schema: { const: "ready\n" }
+              schema: { type: string, pattern: "^ready\\n$" }
+        "400": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /metrics:
     get:
@@ -1806,8 +1846,10 @@ paths:
           content:
             text/plain; version=0.0.4; charset=utf-8:
               schema: { type: string, pattern: "^# HELP " }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /openapi.yaml:
     get:
       operationId: description
@@ -1819,8 +1861,10 @@ paths:
           description: OpenAPI 3.1.
           content:
             application/yaml:
-              schema: { type: string, pattern: "^openapi: 3.1" }
+              schema: { type: string, format: binary, pattern: "^openapi: 3.1" }
+        "400": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/folders:
     get:
       operationId: listFolder
@@ -1860,25 +1904,24 @@ paths:
                   entries:
                     type: array
                     items:
+                      description: A folder has only the field `folder`.
+                      type: object
                       oneOf:
-                        - type: object
-                          required: [folder]
-                          properties:
-                            folder: { type: string, pattern: "/$" }
-                        - type: object
-                          required: [key, size, id, node, time]
-                          additionalProperties: false
-                          properties:
-                            key: { type: string }
-                            size: { type: integer, description: The bytes of the value. }
-                            id: { type: string }
-                            node: { type: string }
-                            time: { type: string, format: date-time }
-                            expires: { type: string, format: date-time }
-                            while_up: { const: true }
-                            flags: { type: string, description: The flags of the Consul API as a decimal number. }
-                            staged: { const: true, description: This node shows the value of a rollout. }
-                            preview: { type: string }
+                        - required: [folder]
+                        - required: [key, size, id, node, time]
+                      properties:
+                        folder: { type: string, pattern: "/$" }
+                        key: { type: string }
+                        size: { type: integer, description: The bytes of the value. }
+                        id: { type: string }
+                        node: { type: string }
+                        time: { $ref: "#/components/schemas/Time" }
+                        expires: { $ref: "#/components/schemas/Time" }
+                        while_up: { const: true }
+                        flags: { type: string, description: The flags of the Consul API as a decimal number. }
+                        staged: { const: true, description: This node shows the value of a rollout. }
+                        preview: { type: string }
+                      additionalProperties: false
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -1911,9 +1954,11 @@ paths:
                         action: { type: string }
                         subject: { type: string }
                         prefix: { type: boolean, description: Whether the subject is a prefix. }
+        "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/tokens:
     get:
       operationId: tokens
@@ -1960,8 +2005,10 @@ paths:
               schema: { type: string }
             text/css; charset=utf-8:
               schema: { type: string }
+        "400": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /:
     get:
       operationId: page
@@ -1974,7 +2021,11 @@ paths:
           content:
             text/html; charset=utf-8:
               schema: { type: string, pattern: "^<!doctype html>" }
+        "307":
+          description: The node uses security, and the request has come from another host without HTTPS.
+        "400": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
 components:
   securitySchemes:
     token:
@@ -2016,9 +2067,17 @@ components:
     latestWrites:
       name: history
       in: query
-      description: Return the latest write of each node, the newest first, while their records exist.
+      description: |
+        Return the latest write of each node as JSON lines, the newest first, while their records exist. A generated
+        client uses `getKeyHistory` instead.
       allowEmptyValue: true
       schema: { type: boolean, default: false }
+    acceptJson:
+      name: Accept
+      in: header
+      required: true
+      description: Only a generated client needs this header, because it expects the JSON object instead of the bytes.
+      schema: { type: string, enum: [application/json] }
     keyPrefix:
       name: prefix
       in: query
@@ -2028,8 +2087,8 @@ components:
       name: suffixes
       in: query
       description: |
-        Most events have `cursor_suffix` instead of a `cursor` of more than 4 KiB. In a stream of records, an event named
-        `cursor` reports a position that has changed without a record.
+        Most events have `cursor_suffix` instead of a `cursor` of more than 4 KiB. In a stream of records, the event
+        `cursor` has one of these fields as its data.
       allowEmptyValue: true
       schema: { type: boolean, default: false }
     stable:
@@ -2072,8 +2131,9 @@ components:
     within:
       name: within
       in: query
-      description: How long to wait for other members, 1ms to 24h. Only valid with `wait`.
-      schema: { type: string, examples: [500ms, 1m], default: 5s }
+      # No `default`, because a generated Go client would send it without `wait`.
+      description: How long to wait for other members, 1ms to 24h, by default 5s. Only valid with `wait`.
+      schema: { type: string, examples: [500ms, 1m] }
     node:
       name: origin
       in: path
@@ -2246,8 +2306,10 @@ components:
   requestBodies:
     Cursor:
       description: A cursor of at most 4 MiB, with any suffixes. For records also `start` or `now`.
+      required: true
       content:
-        "*/*": {}
+        text/plain:
+          schema: { type: string }
 
   schemas:
     Name: { type: string, pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]{1,64}$" }
@@ -2263,7 +2325,7 @@ components:
       description: The id of a record, as its origin and its number.
       type: string
       pattern: "^[A-Za-z0-9._-]{1,64}~[0-9a-z]{6}/[0-9a-z]{12}$"
-    Count: { type: integer, minimum: 0 }
+    Count: { type: integer, format: int64, minimum: 0 }
     Time: { type: string, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{12}Z$" }
     Cursor:
       description: The position of a reader. It is valid at every node of this cluster.
@@ -2615,7 +2677,8 @@ components:
                 description: >-
                   Empty, like `name`, in a result with the state unknown which says that too few members have confirmed
                   this node's list of consumers, or that a topic of a batch has no consumer.
-                anyOf: [{ $ref: "#/components/schemas/Name" }, { const: "" }]
+                type: string
+                pattern: "^[A-Za-z0-9._-]{0,64}$"
               name: { type: string }
               state:
                 type: string
@@ -2626,7 +2689,7 @@ components:
               reply: { type: string, description: Only for a client that may read the topic. }
             additionalProperties: false
       additionalProperties: false
-    NewRecord:
+    BatchRecord:
       description: A record of a batch. It has either `payload` or `payload_base64`. A field with null counts as absent.
       type: object
       properties:
@@ -2659,10 +2722,21 @@ components:
           items: { $ref: "#/components/schemas/Handling/properties/consumers/items" }
       additionalProperties: false
     BroadcastResult:
-      description: The second form applies to `wait=handled`.
-      oneOf:
-        - { $ref: "#/components/schemas/Acknowledged" }
-        - { $ref: "#/components/schemas/Handling" }
+      description: With `wait=handled`, it has the fields of `Handling`, and otherwise those of `Acknowledged`.
+      type: object
+      required: [id]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        reached: { $ref: "#/components/schemas/Acknowledged/properties/reached" }
+        missing: { $ref: "#/components/schemas/Acknowledged/properties/missing" }
+        handled: { $ref: "#/components/schemas/Handling/properties/handled" }
+        hosts: { $ref: "#/components/schemas/Handling/properties/hosts" }
+        handled_hosts: { $ref: "#/components/schemas/Handling/properties/handled_hosts" }
+        consumers: { type: array, items: { $ref: "#/components/schemas/Handling/properties/consumers/items" } }
+      dependentRequired:
+        reached: [missing]
+        handled: [hosts, handled_hosts, consumers]
+      additionalProperties: false
     Member:
       type: object
       required: [name, state, reachability, ephemeral, joined, addresses, version]
@@ -2734,6 +2808,7 @@ components:
         held_absent_ms:
           description: How long a flapping member that is reachable again remains absent, or 0.
           type: integer
+          format: int64
         observers:
           description: Ordered by name. Empty below the cluster version 0.4.
           type: array
@@ -2746,7 +2821,7 @@ components:
                 description: "`broken` means that the observer cannot connect to the member, but other members can."
                 enum: [heard, lost, broken]
               last_heard: { description: Missing if never., $ref: "#/components/schemas/Time" }
-              round_trip_us: { description: In microseconds. Missing if it is unknown., type: integer }
+              round_trip_us: { description: In microseconds. Missing if it is unknown., type: integer, format: int64 }
             additionalProperties: false
         changes:
           description: The last changes that this node has seen since its start, the oldest one first.
@@ -2910,7 +2985,7 @@ components:
         deleted: { const: true }
         if_match: { type: string, description: Start only if the stable value has this id. }
         if_absent: { type: boolean, description: Start only if the key does not exist. }
-        flags: { type: integer, minimum: 0, description: Consul's flags. Only the plan of a deployment can have them. }
+        flags: { type: integer, format: int64, minimum: 0, description: Consul's flags. Only the plan of a deployment can have them. }
       oneOf:
         - required: [value]
         - required: [value_base64]
@@ -3012,7 +3087,7 @@ components:
         ended: { $ref: "#/components/schemas/Time" }
         keys: { type: array, items: { type: string } }
         hidden_keys: { type: integer, description: The number of further keys that the client may not read or that were purged. }
-        soak_ms: { type: integer }
+        soak_ms: { type: integer, format: int64 }
         tolerate: { type: integer }
         has_gates: { type: boolean, description: Whether a selected member is known to have a gate. }
         stage: { type: integer, minimum: 1, description: The current or last stage. }
@@ -3024,7 +3099,13 @@ components:
             required: [selector, members, waiting, soaking, healthy, failed, silent]
             properties:
               selector: { type: string }
-            additionalProperties: { type: integer }
+              members: { type: integer }
+              waiting: { type: integer }
+              soaking: { type: integer }
+              healthy: { type: integer }
+              failed: { type: integer }
+              silent: { type: integer }
+            additionalProperties: false
         succeeded:
           description: Whether the rollout has completed. A deployment also needs `allow_untested`, or no untested key.
           type: boolean
@@ -3045,7 +3126,7 @@ components:
         services: { type: array, items: { type: string } }
         waiting_for: { type: string, description: Completes the words "waiting for". Empty after the end. }
         awaits_approval: { type: boolean, description: Whether the rollout is paused until a client approves the stage. }
-        remaining_ms: { type: integer, description: The soak time that the current and the later stages still need. }
+        remaining_ms: { type: integer, format: int64, description: The soak time that the current and the later stages still need. }
         actions:
           description: The requests with which clients have changed the rollout after its start, the oldest first.
           type: array
@@ -3167,7 +3248,11 @@ components:
         `connected` to this node, `indirect` if the member is connected to other members, or `absent` if no member can
         reach it.
       enum: [self, connected, indirect, absent]
-    Liveness: { deprecated: true, enum: [self, linked, distant, unreachable] }
+    Liveness:
+      deprecated: true
+      enum: [self, linked, distant, unreachable]
+      # In Go, the constants of all enumerations share one package.
+      x-enum-varnames: [LIVENESS_SELF, LINKED, DISTANT, UNREACHABLE]
     Receipts:
       type: object
       required: [id, stored, active, missing]
@@ -3253,7 +3338,7 @@ components:
         clock_offsets_ms:
           description: How far the clock of each connected member is ahead of the clock of this node, by name.
           type: object
-          additionalProperties: { type: integer }
+          additionalProperties: { type: integer, format: int64 }
         absent_for_ms:
           description: For how long this node has known that a member is absent, by name.
           type: object
@@ -3318,6 +3403,7 @@ components:
         stored:
           description: The number of records of all members that this node has stored since it was started.
           type: integer
+          format: int64
           minimum: 0
         shown: { deprecated: true, description: "Use `stored`.", $ref: "#/components/schemas/Count" }
         broadcast: { deprecated: true, description: "Use `rumor_records_broadcast_total`.", $ref: "#/components/schemas/Count" }

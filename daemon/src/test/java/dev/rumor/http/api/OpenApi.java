@@ -69,6 +69,8 @@ final class OpenApi {
     /// @param bodies the body, or the data of each event in a stream
     void check(String method, String path, HttpResponse<?> message, List<String> bodies) {
         String type = message.headers().firstValue("content-type").orElseThrow();
+        // The description keeps the released names of these two types.
+        type = type.replaceFirst("^(text/event-stream|application/x-ndjson); charset=utf-8$", "$1");
         String at = pointer("paths", path, method.toLowerCase(), "responses", String.valueOf(message.statusCode()));
         JsonNode response = description.at(at);
         assertThat(response.isMissingNode()).as("%s is described", at).isFalse();
@@ -81,7 +83,9 @@ final class OpenApi {
                 .forEach(name ->
                         assertThat(message.headers().firstValue(name)).as(name).isPresent());
         assertThat(response.path("content").propertyNames()).as(at).contains(type);
-        Schema schema = schemas.getSchema(SchemaLocation.of(LOCATION + "#" + at + pointer("content", type, "schema")));
+        at += pointer("content", type, "schema");
+        at += description.at(at).has("contentSchema") ? "/contentSchema" : "";
+        Schema schema = schemas.getSchema(SchemaLocation.of(LOCATION + "#" + at));
         boolean isJson = type.startsWith(JSON) || type.contains("json") || type.equals("text/event-stream");
         for (String body : bodies) {
             String value = isJson ? body : MAPPER.writeValueAsString(body);
