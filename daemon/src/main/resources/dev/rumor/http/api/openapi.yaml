@@ -1906,11 +1906,10 @@ paths:
                     items:
                       description: A folder has only the field `folder`.
                       type: object
-                      oneOf:
-                        - required: [folder]
-                        - required: [key, size, id, node, time]
+                      if: { type: object }
+                      then: { oneOf: [{ required: [folder] }, { required: [key, size, id, node, time] }] }
                       properties:
-                        folder: { type: string, pattern: "/$" }
+                        folder: { type: string, pattern: "^.*/$" }
                         key: { type: string }
                         size: { type: integer, description: The bytes of the value. }
                         id: { type: string }
@@ -2311,6 +2310,8 @@ components:
         text/plain:
           schema: { type: string }
 
+  # The Go and Python clients of openapi-generator cannot decode an object with both `properties` and `oneOf`, so such a
+  # `oneOf` is inside `then`. Python also fails on `const: true` with a `type`.
   schemas:
     Name: { type: string, pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]{1,64}$" }
     Origin:
@@ -2420,11 +2421,13 @@ components:
           description: A rollout shows this value instead of the stable one. Lists in JSON lines omit this field.
           const: true
         rollout: { type: string, description: The id of that rollout. }
-      oneOf:
-        - required: [value]
-        - required: [value_base64]
-        - required: [value_hidden]
-        - required: [deleted]
+      if: { type: object }
+      then:
+        oneOf:
+          - required: [value]
+          - required: [value_base64]
+          - required: [value_hidden]
+          - required: [deleted]
       additionalProperties: false
     History:
       type: object
@@ -2558,9 +2561,8 @@ components:
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
         ack: { $ref: "#/components/schemas/Ack" }
         origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
-      oneOf:
-        - required: [payload]
-        - required: [payload_base64]
+      if: { type: object }
+      then: { oneOf: [{ required: [payload] }, { required: [payload_base64] }] }
       additionalProperties: false
     Gap:
       description: Records that were deleted or lost before they were read.
@@ -2578,9 +2580,8 @@ components:
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
         ack: { $ref: "#/components/schemas/Ack" }
-      oneOf:
-        - required: [cursor]
-        - required: [cursor_suffix]
+      if: { type: object }
+      then: { oneOf: [{ required: [cursor] }, { required: [cursor_suffix] }] }
       additionalProperties: false
     Contact:
       description: The data of `contact`.
@@ -2848,7 +2849,9 @@ components:
       additionalProperties: false
     Pairs: { type: object, additionalProperties: { type: string } }
     CheckStatus: { enum: [passing, warning, critical] }
-    Duration: { description: "A text such as `1m30s`, or nanoseconds.", type: [string, integer] }
+    Duration:
+      description: A text such as `1m30s`, or nanoseconds.
+      anyOf: [{ type: string }, { type: integer, format: int64 }]
     ServiceDefinition:
       description: The format of Consul. The names of the fields ignore case and underscores.
       type: object
@@ -2880,11 +2883,13 @@ components:
     CheckDefinition:
       description: Only a service file can define a script check.
       type: object
-      oneOf:
-        - required: [http, interval]
-        - required: [tcp, interval]
-        - required: [grpc, interval]
-        - required: [ttl]
+      if: { type: object }
+      then:
+        oneOf:
+          - required: [http, interval]
+          - required: [tcp, interval]
+          - required: [grpc, interval]
+          - required: [ttl]
       properties:
         id: { type: string }
         name: { type: string }
@@ -2917,7 +2922,7 @@ components:
         properties:
           name: { type: string }
           id: { type: string }
-          member: { $ref: "#/components/schemas/Name" }
+          member: { description: "A member, or an external node.", type: string, pattern: "^[A-Za-z0-9._:-]{1,253}$" }
           address: { type: string }
           port: { $ref: "#/components/schemas/Count" }
           status: { $ref: "#/components/schemas/CheckStatus" }
@@ -2986,11 +2991,13 @@ components:
         if_match: { type: string, description: Start only if the stable value has this id. }
         if_absent: { type: boolean, description: Start only if the key does not exist. }
         flags: { type: integer, format: int64, minimum: 0, description: Consul's flags. Only the plan of a deployment can have them. }
-      oneOf:
-        - required: [value]
-        - required: [value_base64]
-        - required: [value_hidden]
-        - required: [deleted]
+      if: { type: object }
+      then:
+        oneOf:
+          - required: [value]
+          - required: [value_base64]
+          - required: [value_hidden]
+          - required: [deleted]
       additionalProperties: false
     RolloutPlan:
       type: object
