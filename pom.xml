@@ -74,6 +74,7 @@
     <!-- The version that json-schema-validator uses. jackson-core has no managed version, because it would also
          apply to the applications in compatibility, whose frameworks choose their own. -->
     <jackson.version>3.1.8</jackson.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
