@@ -59,7 +59,7 @@ export class Connection {
       http.request({ agent: this.#agent, method, path, headers }, resolve).on('error', reject).end(body);
     });
     const status = response.statusCode ?? 0;
-    if (status < 300 || method === 'HEAD') return response;
+    if (status < 300) return response;
     const text = Buffer.concat(await response.toArray()).toString();
     const { detail, code } = text.startsWith('{') ? JSON.parse(text) : {};
     if (!detail || !code) throw new Error(`status ${status} is no answer of a daemon`);
@@ -140,20 +140,14 @@ export class Http {
    */
   async #connectWithLocalToken(url) {
     const tokens = this.settings.tokenFile || this.settings.files.cert ? undefined : localTokens();
-    if (!tokens?.size || !(url.protocol === 'https:' || (await this.#isSecured(url)))) return;
-    const connection = await Connection.open(url, this.timeout, { rejectUnauthorized: false }); // compared below
+    if (!tokens?.size) return;
+    // A daemon with security accepts TLS at an http:// URL too. The whole certificate is compared below.
+    const connection = await Connection.open(url, this.timeout, { rejectUnauthorized: false }).catch(() => {});
+    if (!connection) return;
     const certificate = /** @type {tls.TLSSocket} */ (connection.socket).getPeerCertificate();
     connection.tokenFile = tokens.get(certificate.fingerprint256) ?? '';
     if (connection.tokenFile) return connection;
     connection.socket.destroy();
-  }
-
-  /** @param {URL} url */
-  async #isSecured(url) {
-    const probe = await Connection.open(url, this.timeout);
-    const response = await probe.limit(this.timeout, probe.send('HEAD', '/v1/access'));
-    probe.socket.destroy();
-    return response.statusCode === 401;
   }
 
   /** Only the last acknowledgements may follow `close`. */

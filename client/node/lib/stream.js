@@ -30,7 +30,7 @@ export class Stream {
   /** @type {RumorError | undefined} */
   lastError;
   #closed = new AbortController();
-  /** @type {{ connection: Connection, acks: Acks, isHandling: boolean } | undefined} */
+  /** @type {{ connection: Connection, acks: Acks, isHandling: boolean, isOver: boolean } | undefined} */
   #session;
   /** @type {string | undefined} */
   #process;
@@ -50,12 +50,13 @@ export class Stream {
   }
 
   get connected() {
-    const { connection, acks } = this.#session ?? {};
-    return this.isCurrent && !this.#isClosed && Boolean(connection?.socket.writable) && !acks?.problem();
+    const session = this.#session;
+    if (!session || session.isOver || !session.connection.socket.writable) return false;
+    return this.isCurrent && !this.#isClosed && !session.acks.problem();
   }
 
   get error() {
-    return this.#session?.acks.problem() ?? this.lastError;
+    return (this.#isClosed ? undefined : this.#session?.acks.problem()) ?? this.lastError;
   }
 
   async start() {
@@ -112,22 +113,21 @@ export class Stream {
     const connection = await this.context.http.connect();
     const timeout = Math.max(this.context.http.timeout, MIN_READ_MS);
     const sent = performance.now();
-    const acks = new Acks(
-      (body, failure) => this.reader.acknowledge(body, failure, this.#process),
-      !!this.reader.onlyNewestAck,
-    );
+    let acks;
     try {
       const response = await connection.limit(timeout, this.reader.open(connection, this.#process));
-      this.#process = response.headers['rumor-process']?.toString();
+      const process = (this.#process = response.headers['rumor-process']?.toString());
+      acks = new Acks((body, failure) => this.reader.acknowledge(body, failure, process), !!this.reader.onlyNewestAck);
       acks.accepted(sent, response);
-      this.#session = { connection, acks, isHandling: false };
+      this.#session = { connection, acks, isHandling: false, isOver: false };
       await this.#read(batches(connection, response, timeout), this.#session);
       return acks.error ?? new RumorError('the daemon has ended the stream', 'unreachable');
     } catch (error) {
       return connection.failure(error, 'unreachable');
     } finally {
+      if (this.#session) this.#session.isOver = true;
+      await acks?.end();
       this.#session = undefined;
-      await acks.end();
       connection.socket.destroy();
     }
   }

@@ -125,6 +125,15 @@ test('acknowledges after the callback and at close', async () => {
   assert.deepEqual(daemon.acks, [['1', null]]);
 });
 
+test('sends no sign of life before it has the id of its process', async () => {
+  daemon.streamDelay = 4200;
+  await rumor.consume('news', String, options);
+  assert.deepEqual(
+    daemon.requests.filter(each => !each.query.has('topics') && !each.query.has('process')),
+    [],
+  );
+});
+
 test('fails a record and continues', async () => {
   daemon.firstLines = ['', record(), { id: '2', topic: 'news', payload_base64: '/w==', ack: '2' }, record('3', '3')];
   await rumor.consume('news', async payload => BigInt(payload), options);

@@ -27,6 +27,7 @@ export class FakeDaemon {
   /** @type {{ send(...lines: unknown[]): void, end(): void }[]} */
   streams = [];
   consumer = 'created';
+  streamDelay = 0;
   /** @type {Record<string, string>} */
   headers = {};
 
@@ -35,6 +36,7 @@ export class FakeDaemon {
     const body = await text(request);
     this.requests.push({ query, body, authorization: request.headers.authorization });
     if (/\/(records|keys)$/.test(pathname)) {
+      await setTimeout(this.streamDelay);
       response.writeHead(200, { 'rumor-process': 'process-1', 'rumor-consumer': this.consumer });
       /** @param {unknown[]} lines */
       const send = (...lines) => response.write(lines.map(line => `${line && JSON.stringify(line)}\n`).join(''));

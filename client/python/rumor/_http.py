@@ -7,7 +7,7 @@ import ssl
 import time
 import weakref
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode
 
@@ -131,7 +131,7 @@ class Http:
                 problems.append(f"{address.url} refuses the connection; is the daemon running, and has it --http?")
             except ssl.SSLCertVerificationError as error:
                 problems.append(f"cannot verify {address.url}: {error.verify_message}; check RUMOR_TLS_CA")
-            except (OSError, HTTPException) as error:
+            except OSError as error:
                 problems.append(f"cannot connect to {address.url}: {error}")
         raise RumorError("; ".join(problems), "unreachable")
 
@@ -143,11 +143,11 @@ class Http:
     def _connect_with_local_token(self, address: Address) -> Connection | None:
         """Any user can listen on a free port, so a daemon gets its token only after it has proved its certificate."""
         tokens = {} if self.settings.token_file or self.settings.certificate else local_tokens()
-        if not tokens or not (address.is_https or self._is_secured(address)):
+        if not tokens:
             return None
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the whole certificate is compared below
-        with suppress(ssl.SSLError):
+        with suppress(ssl.SSLError, ConnectionResetError):  # a daemon with security accepts TLS at an http:// URL too
             connection = Connection(address, self.timeout, tls)
             assert isinstance(connection.socket, ssl.SSLSocket)
             connection.token_file = tokens.get(connection.socket.getpeercert(binary_form=True) or b"")
@@ -155,11 +155,6 @@ class Http:
                 return connection
             connection.close()
         return None
-
-    def _is_secured(self, address: Address) -> bool:
-        with closing(HTTPConnection(address.host, address.port, self.timeout)) as probe:
-            probe.request("HEAD", address.path + "/v1/access")
-            return probe.getresponse().status == 401
 
     def if_open(self) -> "Http":
         """Only the last acknowledgements may follow `close`."""

@@ -134,7 +134,7 @@ class Stream(ABC):
             try:
                 self._read(_batches(response), acks)
             except BaseException as cause:
-                acks.error = acks.error or RumorError(str(cause), "unreachable")
+                acks.error = cause if isinstance(cause, RumorError) else RumorError(repr(cause), "unreachable")
                 raise
             finally:
                 acks.is_callback_running = False
@@ -163,14 +163,14 @@ class Stream(ABC):
                 with suppress(StopIteration):
                     work.send(None)
                 return
-            with suppress(RuntimeError):  # the loop is closed
+            if not self._loop.is_closed():
                 future = asyncio.run_coroutine_threadsafe(work, self._loop)
-                while not future.done() and not self._loop.is_closed():
-                    concurrent.futures.wait([future], timeout=0.5)
-            if self._loop.is_closed():
-                self._stop()
-            else:
-                future.result()
+                # A loop that has stopped can run again, unless the program is ending.
+                while self._loop.is_running() or not (self._loop.is_closed() or self._closed.is_set()):
+                    if concurrent.futures.wait([future], timeout=0.5).done:
+                        future.result()
+                        return
+            self._stop()
 
     async def _finish(self, result: object) -> None:
         """Completes the call of a callback. An awaitable that nobody awaits must not count as a success."""
