@@ -41,6 +41,7 @@ class ExamplesTest {
             static MeterRegistry registry;
             static String cursor;
             static byte[] payload;
+            static java.util.Map<String, String> cache;
 
             static void handle(ReceivedRecord record, String cursor) {}
 

@@ -407,10 +407,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// taken over or removed, and remains open when this client is closed.
     ///
     /// ```java
-    /// client.consume(ConsumerOptions.of("purge", "cache.*").temporary(), this::purge, cache::clear);
+    /// var options = ConsumerOptions.of("purge", "cache.*").temporary();
+    /// client.consume(options, record -> cache.remove(record.text().orElseThrow()), cache::clear);
     /// ```
     ///
-    /// @param onGap is called if the consumer may have missed records
+    /// @param onGap is called if the consumer may have missed records, and again each second while it throws
     public RunningConsumer consume(ConsumerOptions options, Consumer<ReceivedRecord> onRecord, Runnable onGap) {
         ClientProcess process =
                 ClientProcess.create("", Arguments.required(options, "options").isTemporary());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.Handling;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RumorClient;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,5 +176,31 @@ class ApplicationCommandsTest {
         assertThatThrownBy(
                         () -> client.broadcastHandled("news", new byte[0], LONG).orThrow())
                 .hasMessageEndingWith("no program uses it");
+    }
+
+    @Test
+    void aGapIsRepeatedUntilItsFunctionSucceeds() throws IOException {
+        Rumor first = nodes.start("n3").ready().join();
+        String address = first.address().toString();
+        RumorClient alone = closeLater(RumorClient.connect(Map.of("RUMOR_NODE", address)));
+        AtomicInteger gaps = new AtomicInteger();
+        AtomicBoolean canClear = new AtomicBoolean();
+        RunningConsumer purge =
+                closeLater(alone.consume(ConsumerOptions.of("purge", "cache.*").temporary(), _ -> {}, () -> {
+                    gaps.incrementAndGet();
+                    if (!canClear.get()) {
+                        throw new IllegalStateException("busy");
+                    }
+                }));
+        first.close();
+        nodes.start("n3", Map.of("listen", address)).ready().join();
+        await().until(() -> gaps.get() > 1);
+
+        assertThat(purge.isConnected()).isFalse();
+        Handling blocked = alone.broadcastHandled("cache.pages", new byte[0], Duration.ofMillis(300));
+        assertThat(blocked.isHandled()).isFalse();
+        canClear.set(true);
+        alone.awaitHandling(blocked.id(), LONG).orThrow();
+        assertThat(purge.isConnected()).isTrue();
     }
 }

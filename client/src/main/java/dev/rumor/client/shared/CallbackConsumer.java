@@ -55,27 +55,35 @@ public final class CallbackConsumer extends ReopeningThread<RecordConsumer> impl
     /// The daemon can have forgotten an earlier source, and does not know that this one continues it.
     @Override
     void read(RecordConsumer consumer, boolean isFirst) {
-        if (!isFirst && passGap().isPresent()) {
-            throw RumorException.failed("the function for gaps has failed");
-        }
         try {
+            if (!isFirst && !passGap(reason -> {})) {
+                return;
+            }
             while (consumer.hasNext()) {
                 ReadEvent event = consumer.next();
-                Optional<String> failure = event instanceof ReadEvent.Received received
-                        ? call(() -> onRecord.accept(received.record()))
-                        : passGap();
-                consumer.acknowledge(event, failure.map(Outcome::failed).orElse(Outcome.HANDLED));
+                if (event instanceof ReadEvent.Received received) {
+                    Optional<String> failure = call(() -> onRecord.accept(received.record()));
+                    consumer.acknowledge(event, failure.map(Outcome::failed).orElse(Outcome.HANDLED));
+                } else if (passGap(reason -> consumer.acknowledge(event, Outcome.retrying(reason)))) {
+                    consumer.acknowledge(event);
+                }
             }
         } finally {
             hasGap = true;
         }
     }
 
-    private Optional<String> passGap() {
+    /// No later record may count as handled while the application has outdated data. Returns false after [#close].
+    private boolean passGap(Consumer<String> failures) {
         hasGap = true;
-        Optional<String> failure = call(onGap);
-        hasGap = failure.isPresent();
-        return failure;
+        for (Optional<String> failure = call(onGap); failure.isPresent(); failure = call(onGap)) {
+            failures.accept(failure.get());
+            if (!pause()) {
+                return false;
+            }
+        }
+        hasGap = false;
+        return true;
     }
 
     @Override

@@ -55,14 +55,22 @@ abstract class ReopeningThread<S> implements AutoCloseable {
                     log(reason + (isFinal ? "" : "; trying again"));
                 }
                 logged = reason;
-                if (isFinal || closed.await(1, TimeUnit.SECONDS)) {
+                if (isFinal || !pause()) {
                     return;
                 }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             close();
+        }
+    }
+
+    /// Waits for a second, and returns false if the thread should end.
+    final boolean pause() {
+        try {
+            return !closed.await(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -179,7 +179,7 @@ record JobRequests(ClientSession session) implements Jobs {
                         throw new NodeException(
                                 ErrorCode.INVALID,
                                 subject + " is running on " + ReaderText.abridge(result.answered())
-                                        + ": delete its file, and reload 'rumor apply'");
+                                        + ": delete its file, and reload 'rumor apply', or stop its program");
                     }
                     answer.succeeded(result.gone());
                 })));
