@@ -97,20 +97,52 @@ groups:
             {{ $labels.member }} has lacked records for more than a minute. The other members keep them until it has
             stored them. Start it again, or remove it with `rumor evict {{ $labels.member }}`.
 
+      # The number of absent members, for each daemon that misses some. A daemon that is cut off misses the healthy
+      # members, so it is omitted if a daemon with a majority reports an absence.
+      - record: instance:rumor_absent_members:count
+        expr: |
+          (rumor_links{state="absent"} > 0) * on (job, namespace, instance) group_left (cluster) rumor_node_info
+          unless on (job, namespace, instance) (
+              rumor_node_info
+            and on (job, namespace, instance)
+              2 * rumor_links{state="absent"} >= on (job, namespace, instance) sum without (state) (rumor_members)
+            and on (job, namespace, cluster) (
+                rumor_node_info
+              and on (job, namespace, instance) rumor_links{state="absent"} > 0
+              and on (job, namespace, instance)
+                2 * rumor_links{state="absent"} < on (job, namespace, instance) sum without (state) (rumor_members)
+            )
+          )
+
+      # One series for each absent member that these daemons name. Its value is the number of absent members.
+      - record: member:rumor_absent_members:count
+        expr: |
+          max by (job, namespace, cluster, member) (
+              (rumor_member_absent == 1)
+            * on (job, namespace, instance) group_left (cluster) instance:rumor_absent_members:count
+          )
+
       # Uses the member list and not `up`, because a daemon that is down can also be missing from the targets.
+      # The second part fires if names are missing: a daemon names at most ten members, and none before release 0.7.
       - alert: RumorMemberAbsent
         expr: |
-          max by (job, namespace, cluster) (
-              rumor_links{state="absent"}
-            * on (job, namespace, instance) group_left (cluster) rumor_node_info
-          ) > 0
+          member:rumor_absent_members:count
+          or (
+              max by (job, namespace, cluster) (instance:rumor_absent_members:count)
+            unless
+              max by (job, namespace, cluster) (instance:rumor_absent_members:count)
+                <= count by (job, namespace, cluster) (member:rumor_absent_members:count)
+          )
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "absent members in {{ $labels.cluster }}: {{ $value }}"
+          summary: >-
+            {{ if $labels.member }}{{ $labels.member }} is absent from {{ $labels.cluster }}
+            {{- else }}absent members in {{ $labels.cluster }}: {{ $value }}{{ end }}
           description: >-
-            No member has reached them for two minutes. `rumor members` lists them.
+            {{ with $labels.member }}No member has reached it for two minutes. Start it again, or remove it with
+            `rumor evict {{ . }}`.{{ else }}No member has reached them for two minutes. `rumor members` lists them.{{ end }}
 
       # The members remain present, so no other alert reports this fault.
       - alert: RumorLinkBroken

@@ -48,7 +48,168 @@ tests:
       - eval_time: 5m
         alertname: RumorCommitBlocked
 
-  - name: members that are absent for two minutes are counted
+  - name: each absent member has one alert from its own second minute until its return
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="a:7500",state="active"}
+        values: 5x40
+      - series: rumor_links{job="rumor",instance="a:7500",state="absent"}
+        values: 1x7 2x15 1x16
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n1"}
+        values: 0x40
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n4"}
+        values: 1x23 stale
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n5"}
+        values: _x8 1x32
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="b:7500",state="active"}
+        values: 5x40
+      - series: rumor_links{job="rumor",instance="b:7500",state="absent"}
+        values: 1x7 2x15 1x16
+      - series: rumor_member_absent{job="rumor",instance="b:7500",member="n4"}
+        values: 1x23 stale
+      - series: rumor_member_absent{job="rumor",instance="b:7500",member="n5"}
+        values: _x8 1x32
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: RumorMemberAbsent
+      - eval_time: 3m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n4}
+            exp_annotations:
+              summary: n4 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n4`.
+      - eval_time: 5m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n4}
+            exp_annotations:
+              summary: n4 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n4`.
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n5}
+            exp_annotations:
+              summary: n5 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n5`.
+      - eval_time: 7m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n5}
+            exp_annotations:
+              summary: n5 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n5`.
+
+  - name: a daemon that is cut off does not name the majority
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="a:7500",state="active"}
+        values: 3x40
+      - series: rumor_links{job="rumor",instance="a:7500",state="absent"}
+        values: 1x40
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n3"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="c:7500",node="n3",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="c:7500",state="active"}
+        values: 3x40
+      - series: rumor_links{job="rumor",instance="c:7500",state="absent"}
+        values: 2x40
+      - series: rumor_member_absent{job="rumor",instance="c:7500",member="n1"}
+        values: 1x40
+      - series: rumor_member_absent{job="rumor",instance="c:7500",member="n2"}
+        values: 1x40
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n3}
+            exp_annotations:
+              summary: n3 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n3`.
+
+  - name: without a majority the absent members are named, also beside a daemon that has reached no seed
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="a:7500",state="active"}
+        values: 3x40
+      - series: rumor_links{job="rumor",instance="a:7500",state="absent"}
+        values: 2x40
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n2"}
+        values: 1x40
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n3"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="d:7500",node="n4",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="d:7500",state="active"}
+        values: 1x40
+      - series: rumor_links{job="rumor",instance="d:7500",state="absent"}
+        values: 0x40
+      - series: rumor_member_absent{job="rumor",instance="d:7500",member="n4"}
+        values: 0x40
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n2}
+            exp_annotations:
+              summary: n2 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n2`.
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n3}
+            exp_annotations:
+              summary: n3 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n3`.
+
+  - name: the names of several daemons add up, and one more alert fires while names are missing
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="a:7500",state="active"}
+        values: 5x40
+      - series: rumor_links{job="rumor",instance="a:7500",state="absent"}
+        values: 2x40
+      - series: rumor_member_absent{job="rumor",instance="a:7500",member="n4"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x40
+      - series: rumor_members{job="rumor",instance="b:7500",state="active"}
+        values: 5x40
+      - series: rumor_links{job="rumor",instance="b:7500",state="absent"}
+        values: 2x40
+      - series: rumor_member_absent{job="rumor",instance="b:7500",member="n5"}
+        values: _x16 1x24
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n4}
+            exp_annotations:
+              summary: n4 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n4`.
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "absent members in default: 2"
+              description: No member has reached them for two minutes. `rumor members` lists them.
+      - eval_time: 7m
+        alertname: RumorMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n4}
+            exp_annotations:
+              summary: n4 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n4`.
+          - exp_labels: {severity: warning, job: rumor, cluster: default, member: n5}
+            exp_annotations:
+              summary: n5 is absent from default
+              description: No member has reached it for two minutes. Start it again, or remove it with `rumor evict n5`.
+
+  - name: absent members are counted if the daemons name none
     interval: 15s
     input_series:
       - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}

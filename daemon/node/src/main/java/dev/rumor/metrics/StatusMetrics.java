@@ -39,6 +39,7 @@ final class StatusMetrics {
     private final ClusterVersionMetrics clusterVersion;
     private final KeyMetrics keys;
     private final FaultMetrics memberFaults;
+    private final AbsenceMetrics absences;
     private final MultiGauge blockerGauge;
     private Optional<String> blocker = Optional.empty();
     private final Set<String> queueNames = new HashSet<>();
@@ -54,6 +55,7 @@ final class StatusMetrics {
         this.clusterVersion = new ClusterVersionMetrics(meters);
         this.keys = new KeyMetrics(meters);
         this.memberFaults = new FaultMetrics(meters);
+        this.absences = new AbsenceMetrics(meters);
         blockerGauge = meters.multiGauge(
                 "committed.blocker",
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
@@ -222,6 +224,7 @@ final class StatusMetrics {
         clusterVersion.update(newState.status());
         keys.update(newState.keys());
         memberFaults.update(newState);
+        absences.update(newState.settings().name(), newState.status().members());
         queues = newQueues.stream().collect(Collectors.toMap(QueueLevel::name, Function.identity()));
         for (QueueLevel queue : newQueues) {
             String name = queue.name();

@@ -142,7 +142,8 @@ class ComposeIT {
         int count = queries.size();
         long start = System.nanoTime();
         daemons.forEach(ComposeIT::load);
-        awaitData(queries, query -> !query.expression().contains("blocker"));
+        // These series exist only while a member is absent.
+        awaitData(queries, query -> !query.expression().matches("(?s).*(blocker|rumor_absent_members).*"));
         await("each daemon knows how many daemons Prometheus must scrape")
                 .until(() -> prometheus.hasData("min(rumor_members_scrapable) == " + DAEMONS
                         + " and on () cluster:rumor_daemons:count == " + DAEMONS));
@@ -152,7 +153,7 @@ class ComposeIT {
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         killAll(daemons.subList(0, daemons.size() - 1));
         assertThat(prometheus.rules())
-                .hasSize(28)
+                .hasSize(30)
                 .allSatisfy(rule -> assertThat(rule.path("health").asString()).isEqualTo("ok"));
     }
 
@@ -191,7 +192,7 @@ class ComposeIT {
     /// Returns the series in the alerts. The alerts themselves have no data while the cluster is healthy.
     private static List<GrafanaDashboard.Query> alertSeries() {
         String alerts = Checkout.read("deploy/prometheus/alerts.yaml");
-        return Pattern.compile("\\b(cluster:|instance:)?rumor_[a-z_:]+(\\{[^}]*})?")
+        return Pattern.compile("\\b(cluster:|instance:|member:)?rumor_[a-z_:]+(\\{[^}]*})?")
                 .matcher(alerts)
                 .results()
                 .map(MatchResult::group)
