@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptReply;
 import dev.rumor.proto.client.v2.AttemptRequest;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +35,13 @@ public final class ConsumerMessages {
             Optional.empty());
 
     private ConsumerMessages() {}
+
+    /// Whether jobs restart in turns, and a longer wait for them can still succeed.
+    public static boolean takeTurns(List<ConsumerResult> results) {
+        List<State> states = results.stream().map(ConsumerResult::state).toList();
+        return states.contains(State.RESTARTING)
+                && Set.of(State.HANDLED, State.WAITING, State.RESTARTING).containsAll(states);
+    }
 
     static ReadRequest.Builder toProtobuf(
             ConsumerOptions options, ClientProcess process, long connection, boolean resumes) {

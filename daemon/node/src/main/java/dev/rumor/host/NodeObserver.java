@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
 /// event loop, or on that of the clients for their frames, and must not block.
@@ -44,6 +45,9 @@ public interface NodeObserver extends DurableStore.StoreObserver {
 
     /// Precedes [#started]. Any thread can ask for the numbers.
     default void consumersOpened(Supplier<ConsumerCounts> counts) {}
+
+    /// Like [#consumersOpened].
+    default void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {}
 
     /// Precedes [#started]. Any thread can ask for the numbers, which are NaN while they are unknown.
     default void doctorOpened(

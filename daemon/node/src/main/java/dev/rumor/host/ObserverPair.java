@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,6 +48,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     public void consumersOpened(Supplier<ConsumerCounts> counts) {
         first.consumersOpened(counts);
         second.consumersOpened(counts);
+    }
+
+    @Override
+    public void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {
+        first.waitsOpened(failures);
+        second.waitsOpened(failures);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.client.wire.Library;
 import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.FailedWaits;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RolloutCounts;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// The metrics of one node. Pass a new instance to `Rumor.start`, and bind it to a Micrometer registry:
 ///
@@ -61,6 +63,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
 
     private volatile StatusPoller poller;
     private volatile LongSupplier keyWrites = () -> 0;
+    private volatile ToLongFunction<FailedWaits.Kind> failedWaits = _ -> 0;
 
     public NodeMetrics() {
         this(System::nanoTime, System::currentTimeMillis);
@@ -77,6 +80,16 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                 "",
                 "Keys that were set or deleted through this node, without internal entries.",
                 () -> keyWrites.getAsLong());
+        for (FailedWaits.Kind kind : FailedWaits.Kind.values()) {
+            meters.counter(
+                    "waits.failed",
+                    "",
+                    "Waits of clients that have ended without success, by kind: for members to store a write, for"
+                            + " consumers to handle a broadcast, or for jobs to apply keys.",
+                    () -> failedWaits.applyAsLong(kind),
+                    "kind",
+                    MeterFactory.label(kind));
+        }
     }
 
     /// An application creates the metrics before it starts the node, which checks the other libraries.
@@ -133,6 +146,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     @Override
     public void consumersOpened(Supplier<ConsumerCounts> counts) {
         consumers.setSource(counts);
+    }
+
+    @Override
+    public void waitsOpened(ToLongFunction<FailedWaits.Kind> failures) {
+        failedWaits = failures;
     }
 
     @Override

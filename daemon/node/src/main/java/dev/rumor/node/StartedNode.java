@@ -79,6 +79,7 @@ final class StartedNode {
         observer.keysOpened(host.api().keys()::writeCount);
         observer.rolloutsOpened(host.api()::rolloutCounts);
         observer.consumersOpened(host.api().consumers()::counts);
+        observer.waitsOpened(host.api().handler().failedWaits()::count);
         host.addFileCheck(() -> NodeFiles.checkRunning(config));
         observer.doctorOpened(doctor::failingWatchers, doctor::invalidFiles, doctor::deletionsRemembered);
         observer.started(new RunningNode(

@@ -214,10 +214,15 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             stops.add(cluster().await(new AwaitedRecord(subject, Long.MAX_VALUE), deadline, ofTopic -> {
                 results.put(part.topic(), ofTopic);
                 if (results.size() == parts.size()) {
-                    answer.succeeded(new Handling(stored.first(), BatchResults.combine(results)));
+                    endWait(stored.first(), BatchResults.combine(results), answer);
                 }
             }));
         }
+    }
+
+    private void endWait(RecordId id, List<ConsumerResult> results, Answer<Handling> answer) {
+        session.parts.handler().failedWaits().consumersAnswered(results);
+        answer.succeeded(new Handling(id, results));
     }
 
     /// @param isVerified whether the node knows that the record has this topic
@@ -232,11 +237,10 @@ record ConsumerRequests(ClientSession session) implements Consumers {
                 sent.checksum(),
                 isVerified && rights().mayRead(sent.topic()));
         AwaitedRecord record = new AwaitedRecord(subject, millis);
-        Consumer<List<ConsumerResult>> done = results -> answer.succeeded(new Handling(id, results));
         answer.onCancel(
                 deadline.isPresent()
-                        ? cluster().await(record, deadline.getAsLong(), done)
-                        : cluster().examine(record, done));
+                        ? cluster().await(record, deadline.getAsLong(), results -> endWait(id, results, answer))
+                        : cluster().examine(record, results -> answer.succeeded(new Handling(id, results))));
     }
 
     @Override

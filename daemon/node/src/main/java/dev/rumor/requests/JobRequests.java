@@ -149,6 +149,7 @@ record JobRequests(ClientSession session) implements Jobs {
 
     /// The caller has checked the rights. Returns a task that stops waiting.
     Runnable await(List<String> keys, Optional<String> prefix, long deadline, Consumer<List<ConsumerResult>> done) {
+        var counted = session.parts.handler().failedWaits().awaitingJobs(rights().name(), keys, prefix, done);
         NavigableSet<String> sorted = new TreeSet<>(keys);
         Predicate<JobEntry> isAffected = job -> prefix.filter(job::usesKeysIn).isPresent()
                 || job.prefixes().stream().anyMatch(each -> hasKeyIn(sorted, each));
@@ -160,7 +161,7 @@ record JobRequests(ClientSession session) implements Jobs {
                 .await(
                         feature().awaited(isAffected, this::maySeeDetails),
                         deadline,
-                        results -> done.accept(Stream.concat(results.stream(), old.stream())
+                        results -> counted.accept(Stream.concat(results.stream(), old.stream())
                                 .sorted(Comparator.comparing(ConsumerResult::host))
                                 .toList()));
     }

@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.ConsumerOptions;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.Outcome;
+import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;
+import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.state.entry.Lifetime;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -21,6 +31,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +44,8 @@ class NodeMetricsIT {
 
     /// Far more than all other messages of a test.
     private static final int RECORD_BYTES = 1_000_000;
+
+    private static final Duration BRIEFLY = Duration.ofMillis(50);
 
     private final TestNodes nodes = new TestNodes();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -116,6 +130,75 @@ class NodeMetricsIT {
         durable.close();
         await().until(() -> gauge("rumor.links", "state", "absent") == 1);
         assertThat(gauge("rumor.members.scrapable")).isZero();
+        await().untilAsserted(
+                        () -> assertThat(registry.find("rumor.member.absent").gauges())
+                                .extracting(each -> each.getId().getTag("member") + "=" + each.value())
+                                .containsExactlyInAnyOrder("n1=0.0", "n4=1.0"));
+    }
+
+    @Test
+    void waitsForMembersCountIfTheyAreNotReached(@TempDir Path directory) throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of(), metrics);
+        Rumor durable = nodes.start(
+                "n2", Map.of("seeds", TestNodes.address(node), "ephemeral", "false", "data-dir", directory.toString()));
+        await().until(() -> TestNodes.seesCompleteCluster(node, 2));
+        node.broadcast("", new byte[1], Wait.all(TestTimeout.LIMIT)).join();
+        durable.close();
+        OwnedEntries entries = node.host().api().keys().owned();
+        entries.write("n1", Map.of("test", Optional.of(new byte[1])), false, Lifetime.WHILE_UP, Wait.all(BRIEFLY))
+                .join();
+        assertThat(failedWaits()).as("the node's own wait does not count").containsExactly(0, 0, 0);
+
+        node.broadcast("", new byte[1], Wait.all(BRIEFLY)).join();
+        node.write(List.of(KeyChange.set("k", new byte[1])), Wait.majority(BRIEFLY))
+                .join();
+        try (RumorClient client = TestJob.connect(node)) {
+            client.broadcast("", new byte[1], Wait.members(2, BRIEFLY));
+        }
+        assertThat(failedWaits()).containsExactly(3, 0, 0);
+    }
+
+    @Test
+    void waitsForConsumersCountIfTheRecordIsNotHandled() throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of(), metrics);
+        try (RecordConsumer purge = node.consume(ConsumerOptions.of("purge", "cache"));
+                RumorClient client = TestJob.connect(node)) {
+            RecordId id = node.broadcast("cache", new byte[1]).join();
+            assertThat(client.handling(id).isHandled()).isFalse();
+            assertThat(failedWaits()).as("a question is no wait").containsExactly(0, 0, 0);
+            client.awaitHandling(id, BRIEFLY);
+            node.broadcastHandled("unread", new byte[1], BRIEFLY).join();
+            purge.acknowledge(purge.next(), Outcome.HANDLED);
+            purge.flush();
+            assertThat(client.awaitHandling(id, TestTimeout.LIMIT).isHandled()).isTrue();
+        }
+        assertThat(failedWaits()).containsExactly(0, 2, 0);
+    }
+
+    @Test
+    void waitsForJobsCountIfTheChangeIsNotApplied() throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of(), metrics);
+        try (TestJob job = new TestJob(node, "nginx", "web/");
+                RumorClient client = TestJob.connect(node)) {
+            job.succeed();
+            RecordId good = TestJob.set(node, "web/a", "good");
+            assertThat(node.awaitHandling(good, TestTimeout.LIMIT).join().isHandled())
+                    .isTrue();
+            job.hang();
+            RecordId late = TestJob.set(node, "web/a", "late");
+            client.awaitJobs(List.of("web/a"), BRIEFLY);
+            node.awaitHandling(late, BRIEFLY).join();
+        }
+        assertThat(failedWaits()).containsExactly(0, 0, 2);
+    }
+
+    private List<Integer> failedWaits() {
+        return Stream.of("members", "consumers", "jobs")
+                .map(kind -> (int) counter("rumor.waits.failed", "kind", kind))
+                .toList();
     }
 
     @ParameterizedTest

@@ -148,6 +148,9 @@ final class KeyWriter {
                     callback.failed(failure);
                 });
         RequestHandler.PendingBroadcast pending = requests.broadcast(draft, wait, stored);
+        if (!wait.isLocal() && record.changes().stream().anyMatch(each -> SystemKeys.isOwned(each.key()))) {
+            pending.setInternal();
+        }
         return () -> {
             if (pending.cancel()) {
                 replica.rejected(record);

@@ -8,6 +8,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
+import dev.rumor.host.FailedWaits;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
@@ -42,6 +43,7 @@ public final class RequestHandler {
     private final Consumer<Event> eventHandler;
     private final IntSupplier activeMembers;
     private final ScheduledExecutorService loop;
+    private final FailedWaits failedWaits = new FailedWaits(System::nanoTime);
 
     /// The broadcasts that the node has received and not completed, by request.
     private final Map<Long, PendingBroadcast> broadcasts = new LinkedHashMap<>();
@@ -84,6 +86,7 @@ public final class RequestHandler {
         private final long deadline;
         private long request;
         private boolean isDone;
+        private boolean isOfClient = true;
 
         /// Null until this node has stored the records.
         private Effect.Acknowledge stored;
@@ -98,6 +101,11 @@ public final class RequestHandler {
             this.wait = wait;
             this.callback = callback;
             this.deadline = System.nanoTime() + wait.within().toNanos();
+        }
+
+        /// The node itself waits for this broadcast, so it does not count in [FailedWaits].
+        public void setInternal() {
+            isOfClient = false;
         }
 
         /// Stops waiting without calling the callback. If the node has not received the broadcast yet, it is
@@ -142,6 +150,9 @@ public final class RequestHandler {
         private void complete(boolean isReached, Optional<Receipts> receipts) {
             if (!isDone) {
                 end();
+                if (!isReached && isOfClient) {
+                    failedWaits.add(FailedWaits.Kind.MEMBERS);
+                }
                 RecordId first = ApiMapper.id(stored.origin(), stored.first());
                 callback.succeeded(new Acknowledgement(first, stored.count(), isReached, receipts));
             }
@@ -303,6 +314,11 @@ public final class RequestHandler {
     /// The number of broadcasts that wait for other members.
     public int waiting() {
         return waiting;
+    }
+
+    /// Any thread can call this method.
+    public FailedWaits failedWaits() {
+        return failedWaits;
     }
 
     // --- other requests

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli.common;
 
+import static dev.rumor.client.ConsumerMessages.takeTurns;
+
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.Handling;
@@ -10,12 +12,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Waits for the jobs after a change of keys, if the options ask for it, and prints their results. Each wait returns
@@ -100,12 +100,6 @@ public record HandledKeys(WaitOptions options, boolean json, Stdio stdio) {
             results = next;
         }
         return results;
-    }
-
-    private static boolean takeTurns(List<ConsumerResult> results) {
-        Set<State> states = results.stream().map(ConsumerResult::state).collect(Collectors.toSet());
-        return states.contains(State.RESTARTING)
-                && Set.of(State.HANDLED, State.WAITING, State.RESTARTING).containsAll(states);
     }
 
     private void print(List<ConsumerResult> results) {

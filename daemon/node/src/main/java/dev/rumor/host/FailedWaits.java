@@ -1,0 +1,97 @@
+package dev.rumor.host;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.Handling;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/// Counts the waits of clients that have ended without success. Any thread can call its methods.
+@NullMarked
+public final class FailedWaits {
+
+    /// The subject of a wait.
+    public enum Kind {
+        MEMBERS,
+        CONSUMERS,
+        JOBS
+    }
+
+    /// A command repeats its wait while jobs take turns. It may need this time for a new connection.
+    static final Duration CONTINUATION_TIME = Duration.ofSeconds(10);
+
+    /// Beyond this number, the oldest wait counts at once.
+    static final int MAX_UNDECIDED = 1_024;
+
+    /// @param request a hash, because a request can have thousands of keys
+    private record Undecided(int request, long endNanos) {}
+
+    private final LongSupplier clock;
+    private final long[] counts = new long[Kind.values().length];
+
+    /// The waits that count unless their client continues them, the oldest first.
+    private final Deque<Undecided> undecided = new ArrayDeque<>();
+
+    /// @param clock monotonic nanoseconds
+    public FailedWaits(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    public synchronized long count(Kind kind) {
+        countAbandoned();
+        return counts[kind.ordinal()];
+    }
+
+    public synchronized void add(Kind kind) {
+        counts[kind.ordinal()]++;
+    }
+
+    /// Gets the results of a wait for consumers.
+    public void consumersAnswered(List<ConsumerResult> results) {
+        if (isFailure(results)) {
+            add(Kind.CONSUMERS);
+        }
+    }
+
+    /// Call this method when a wait for jobs begins. Returns `done`, preceded by the counting.
+    public synchronized Consumer<List<ConsumerResult>> awaitingJobs(
+            String client, List<String> keys, Optional<String> prefix, Consumer<List<ConsumerResult>> done) {
+        int request = Objects.hash(client, keys, prefix);
+        countAbandoned();
+        undecided.stream().filter(each -> each.request() == request).findFirst().ifPresent(undecided::remove);
+        return results -> {
+            jobsAnswered(request, results);
+            done.accept(results);
+        };
+    }
+
+    private synchronized void jobsAnswered(int request, List<ConsumerResult> results) {
+        if (ConsumerMessages.takeTurns(results)) {
+            undecided.add(new Undecided(request, clock.getAsLong()));
+            countAbandoned();
+        } else if (isFailure(results)) {
+            add(Kind.JOBS);
+        }
+    }
+
+    private void countAbandoned() {
+        long oldest = clock.getAsLong() - CONTINUATION_TIME.toNanos();
+        while (undecided.size() > MAX_UNDECIDED
+                || !undecided.isEmpty() && undecided.getFirst().endNanos() - oldest <= 0) {
+            undecided.removeFirst();
+            add(Kind.JOBS);
+        }
+    }
+
+    /// A command continues its wait after the restart of the daemon.
+    private static boolean isFailure(List<ConsumerResult> results) {
+        return !Handling.areHandled(results) && !results.contains(ConsumerMessages.WAIT_CUT_SHORT);
+    }
+}
