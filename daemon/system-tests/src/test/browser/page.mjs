@@ -57,6 +57,10 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.keyboard.press("Enter");
   await shows(page, "#tail li .topic", "news");
 
+  await page.selectOption("#wait", "all");
+  await press(page, "Broadcast");
+  await shows(page, "#result.bad", /The wait has failed\..*but not yet by n5/);
+
   await page.locator("h1").click();
   await page.keyboard.press("p");
   await page.locator("#pause[aria-pressed=true]").waitFor();

@@ -231,6 +231,36 @@ class DashboardIT {
         }
     }
 
+    @Test
+    void aBroadcastWaitsUntilItIsHandledAndShowsEachResult() throws Exception {
+        Browser browser = Browser.required();
+        DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0"));
+        Rumor first = server.rumor();
+        Rumor second = start("n2", Map.of("seeds", first.address().toString())).rumor();
+        await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
+        first.consume(ConsumerOptions.of("mailer", "mail")).close();
+        ConsumerOptions purge = ConsumerOptions.of("purge", "cache.*").temporary();
+        ConsumerOptions reindex = ConsumerOptions.of("reindex", "search.*");
+        try (RecordConsumer _ = answer(first.consume(purge), Outcome.HANDLED);
+                RecordConsumer _ = answer(second.consume(purge), Outcome.HANDLED);
+                RecordConsumer _ = answer(first.consume(reindex), Outcome.reply("<b>12</b> pages\n\u001b[31m"));
+                RecordConsumer _ = answer(second.consume(reindex), Outcome.failed("<img src=x>\u202e no index"))) {
+            Files.createDirectories(SCREENSHOTS);
+
+            browser.check("handling.mjs", url(server), SCREENSHOTS);
+        }
+    }
+
+    private static RecordConsumer answer(RecordConsumer consumer, Outcome outcome) {
+        Thread.ofPlatform().daemon().start(() -> {
+            while (consumer.hasNext()) {
+                consumer.acknowledge(consumer.next(), outcome);
+                consumer.flush();
+            }
+        });
+        return consumer;
+    }
+
     private void writeOnSecondNodeWhileFirstIsStopped() throws IOException {
         DaemonNode first = start("n1", Map.of());
         DaemonNode second = start("n2", Map.of("seeds", first.rumor().address().toString()));

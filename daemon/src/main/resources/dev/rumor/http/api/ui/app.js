@@ -8,6 +8,7 @@ import { clusterSummary, useCluster, useClusterStream } from "./cluster.js";
 import { Consumers } from "./consumers.js";
 import { Folder } from "./folder.js";
 import { FolderHistory } from "./folder-history.js";
+import { Record } from "./handling.js";
 import { useEvent, usePoll } from "./hooks.js";
 import { Key, NewKey } from "./key.js";
 import { Member, Members } from "./members.js";
@@ -27,7 +28,7 @@ const TABS = Object.entries({
   Rollouts: { rollouts: Rollouts, rollout: Rollout },
   Services: { services: Services, service: Service },
   Members: { members: Members, member: Member },
-  Broadcasts: { broadcasts: Broadcasts },
+  Broadcasts: { broadcasts: Broadcasts, record: Record },
   Access: { access: Tokens },
   Consumers: { consumers: Consumers },
 });

@@ -37,7 +37,7 @@ function groups(jobs) {
   return [...byKey.values()].sort((a, b) => byUrgency(a, b) || byName(a.name, b.name) || b.hosts.size - a.hosts.size);
 }
 
-function Hosts({ names }) {
+export function Hosts({ names }) {
   const links = [...names].sort(byName).map(name => html`<a href=${link("member", { name })}>${name}</a> `);
   return links.length > MAX_NAMED_HOSTS ? html`<details><summary>${plural(links.length, "host")}</summary>${links}</details>` : links;
 }
@@ -46,15 +46,17 @@ const Change = ({ of }) => html`
   <${Foreign} text=${of.message || "no message"} /> ${of.staged && html`<span class="badge warm">staged</span>`}
   <p class="soft small"><code>${of.id}</code> <${Age} time=${of.time} /></p>`;
 
+// The state of a job or of a result, with the part of its description that adds something.
+export const State = ({ of, tone }) => html`
+  <span class="badge ${tone}">${of.state}</span>
+  ${of.description !== of.state && html`<p class="small"><${Foreign} text=${of.description.replace(`${of.state}: `, "")} /></p>`}`;
+
 const row = group => html`
   <tr key=${group.key}>
     <td><${Foreign} text=${group.name || "unknown"} /></td>
     <td><${Hosts} names=${group.hosts} /></td>
     <td>${group.installed ? html`<${Change} of=${group.installed} />` : "unknown"}</td>
-    <td>
-      <span class="badge ${toneOf(group)}">${group.state}</span>
-      ${group.description !== group.state && html`<p class="small"><${Foreign} text=${group.description.replace(`${group.state}: `, "")} /></p>`}
-    </td>
+    <td><${State} of=${group} tone=${toneOf(group)} /></td>
   </tr>`;
 
 const words = group => [group.name, group.description, group.installed?.message, ...group.hosts];

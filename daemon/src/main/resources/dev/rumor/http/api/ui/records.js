@@ -1,8 +1,9 @@
 // Broadcasts records, and lists the latest ones.
 import { useRef, useState } from "preact/hooks";
-import { call, url } from "./api.js";
+import { request, url } from "./api.js";
 import { activity, missingMembers, redraw, spreads, useCluster } from "./cluster.js";
 import { formatDuration, list, plural, shorten } from "./format.js";
+import { RecordLink, verdict } from "./handling.js";
 import { useAction, useStream } from "./hooks.js";
 import { Receipts } from "./key-parts.js";
 import { Card, html } from "./widgets.js";
@@ -10,6 +11,8 @@ import { Card, html } from "./widgets.js";
 const MAX_LISTED = 200;
 
 function progress(sent, cluster) {
+  if (sent.consumers?.length === 0) return "is stored, but no consumer reads its topic";
+  if (sent.consumers) return `is ${sent.handled ? "" : "stored, and "}${verdict(sent)}`;
   // In a large cluster, the stream reports only this node.
   if (!cluster.receipts) return html`is stored by: <${Receipts} id=${sent.id} />`;
   const spread = spreads.get(sent.id);
@@ -26,14 +29,18 @@ function submitOnEnter(event) {
   event.target.form.requestSubmit();
 }
 
-export function Broadcast() {
-  const cluster = useCluster(), action = useAction(), [sent, setSent] = useState();
+export function Broadcast({ sent, onSent }) {
+  const cluster = useCluster(), action = useAction();
   async function send(event) {
-    const { payload, topic, wait } = event.target.elements;
-    const target = url("v1/broadcast", { topic: topic.value, wait: wait.value !== "local" && wait.value });
-    setSent(null);
-    setSent(await call(target, { method: "POST", body: payload.value, headers: { "content-type": "application/octet-stream" } }));
-    payload.value = "";
+    const { payload, topic, wait, within } = event.target.elements, body = payload.value;
+    const target = url("v1/broadcast",
+      { topic: topic.value, wait: wait.value !== "local" && wait.value, within: wait.value === "handled" && within.value });
+    onSent(null);
+    const answer = await request(target, { method: "POST", body, headers: { "content-type": "application/octet-stream" } });
+    // With status 202, the record is stored, but the wait has failed.
+    onSent({ ...await answer.json(), hasFailed: answer.status !== 201 });
+    // The user can have begun the next record during the wait.
+    if (payload.value === body) payload.value = "";
   }
   return html`
     <${Card} id="broadcast-form" title="Broadcast a record"
@@ -43,16 +50,23 @@ export function Broadcast() {
           onKeyDown=${submitOnEnter} />
         <div class="row">
           <input id="topic" aria-label="Topic" placeholder="topic" maxlength="255" spellcheck=${false} autocomplete="off" />
-          <select id="wait" aria-label="Members that must have stored the record">
+          <select id="wait" aria-label="Wait">
             <option value="majority">wait for a majority</option>
             <option value="local">wait for this node</option>
             <option value="all">wait for all members</option>
+            <option value="handled">wait until handled</option>
+          </select>
+          <select id="within" aria-label="Time limit of the wait">
+            <option value="5s">5 s</option>
+            <option value="30s">30 s</option>
           </select>
           <button class="main" aria-disabled=${action.isBusy}>Broadcast</button>
         </div>
       </form>
-      <p id="result" class=${action.error && "bad"} role="status">
-        ${action.error?.message ?? (sent && html`<b>${sent.id}</b> ${progress(sent, cluster)}`)}
+      <p id="result" class=${(action.error || sent?.hasFailed) && "bad"} role="status">
+        ${action.error?.message ?? (sent
+          ? html`${sent.hasFailed && "The wait has failed. "}<b><${RecordLink} id=${sent.id} /></b> ${progress(sent, cluster)}`
+          : action.isBusy && "Waiting …")}
       </p>
     <//>`;
 }
@@ -66,7 +80,7 @@ function item({ gap, id, time, topic, payload, payload_base64 }) {
         ${topic && html`<span class="topic">${topic}</span>`}
         ${payload === undefined ? `${payload_base64.slice(0, 60)} (not text)` : shorten(payload)}
       </span>
-      <span class="id">${id}</span>
+      <span class="id"><${RecordLink} id=${id} /></span>
     </li>`;
 }
 
