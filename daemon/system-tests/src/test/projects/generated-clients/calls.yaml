@@ -7,7 +7,7 @@
 #   token      `admin` or `wrong`; sends the call to a daemon with security
 #
 # The daemon has the job `web`, the consumer `auto`, which handles the topic auto, and the consumer `manual`, which
-# receives the topic manual.
+# receives the topic manual. The watch `shop` has the $process and a line with the $ack.
 
 # Keys
 - { setKey: { key: "a/b c+%?#ü", body: Zürich 東京 😀 }, status: 201, has: '"id":"(?<write>[^"]+)' }
@@ -48,6 +48,8 @@
 - { dismissFailures: { name: manual }, has: dismissed_on }
 - { removeConsumer: { name: manual }, has: '"removed_on":\["n1"' }
 - { jobs: {}, repeat: true, has: '"installed"' }
+- { acknowledgeWatch: { name: shop, process: $process, body: $ack, outcome: failed, reason: no flag } }
+- { jobs: {}, has: 'failing: no flag' }
 - { broadcastBatch: { body: [{ topic: b, payload: Åre }, { topic: c, payload_base64: /wCA }], wait: all }, status: 201, has: '"count":2' }
 - { broadcastBatch: { body: [{ topic: auto, payload: x }], wait: handled, within: 5m }, status: 201, has: '"state":"handled"' }
 - { broadcastBatch: { body: [{ topic: auto, payload: x }, { payload: y }], wait: handled, within: 1ms }, status: 202, has: '"handled":false' }

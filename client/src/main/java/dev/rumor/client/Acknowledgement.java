@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.shared.ReaderText;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +28,7 @@ public record Acknowledgement(RecordId first, int count, boolean reached, Option
         throw RumorException.waitNotReached(first + " is stored, but "
                 + (missing().isEmpty()
                         ? "too few members have confirmed it"
-                        : "not yet by " + ReaderText.abridge(missing())));
+                        : "not yet by " + String.join(", ", missing())));
     }
 
     /// The names of the active members that have not stored all records, as far as the node knows.

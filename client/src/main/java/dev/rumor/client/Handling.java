@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.shared.ReaderText;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,7 +29,7 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
                 + (consumers.isEmpty()
                         ? "no program uses it"
                         : "handled on only " + handledHosts() + " of " + hosts() + " hosts: "
-                                + ReaderText.abridge(reasons)));
+                                + String.join("; ", reasons)));
     }
 
     /// Like [#isHandled], for the results of [RumorClient#awaitJobs].

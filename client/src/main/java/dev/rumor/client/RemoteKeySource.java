@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import dev.rumor.client.shared.ValueWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

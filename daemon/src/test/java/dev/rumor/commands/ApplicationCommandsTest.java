@@ -179,28 +179,25 @@ class ApplicationCommandsTest {
     }
 
     @Test
-    void aGapIsRepeatedUntilItsFunctionSucceeds() throws IOException {
-        Rumor first = nodes.start("n3").ready().join();
-        String address = first.address().toString();
-        RumorClient alone = closeLater(RumorClient.connect(Map.of("RUMOR_NODE", address)));
+    void aGapIsRepeatedUntilItsFunctionSucceeds() {
+        // A consumer gets a gap when it gives up a topic whose records are waiting.
+        client.consume(ConsumerOptions.of("purge", "old.*")).close();
+        client.broadcast("old.pages", new byte[0]);
         AtomicInteger gaps = new AtomicInteger();
         AtomicBoolean canClear = new AtomicBoolean();
-        RunningConsumer purge =
-                closeLater(alone.consume(ConsumerOptions.of("purge", "cache.*").temporary(), _ -> {}, () -> {
-                    gaps.incrementAndGet();
-                    if (!canClear.get()) {
-                        throw new IllegalStateException("busy");
-                    }
-                }));
-        first.close();
-        nodes.start("n3", Map.of("listen", address)).ready().join();
+        RunningConsumer purge = closeLater(client.consume(ConsumerOptions.of("purge", "cache.*"), _ -> {}, () -> {
+            gaps.incrementAndGet();
+            if (!canClear.get()) {
+                throw new IllegalStateException("busy");
+            }
+        }));
         await().until(() -> gaps.get() > 1);
 
         assertThat(purge.isConnected()).isFalse();
-        Handling blocked = alone.broadcastHandled("cache.pages", new byte[0], Duration.ofMillis(300));
+        Handling blocked = client.broadcastHandled("cache.pages", new byte[0], Duration.ofMillis(300));
         assertThat(blocked.isHandled()).isFalse();
         canClear.set(true);
-        alone.awaitHandling(blocked.id(), LONG).orThrow();
+        client.awaitHandling(blocked.id(), LONG).orThrow();
         assertThat(purge.isConnected()).isTrue();
     }
 }

@@ -975,6 +975,84 @@ paths:
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/watches/{name}/keys:
+    post:
+      operationId: watchByName
+      tags: [consumers]
+      summary: Follow the keys of a prefix as one process of a temporary job without files.
+      description: |
+        The response begins with `reset` and all values, and has an empty line every two seconds while it is idle. After
+        any end, connect again with `process`. Waits for the keys and deployments need the acknowledgement of each
+        process. A process ends two seconds after it has closed the connection, or after 30 seconds without an
+        acknowledgement. The client needs the right `get`, and the cluster needs the version 0.7.
+      parameters:
+        - { $ref: "#/components/parameters/watch" }
+        - name: prefix
+          in: query
+          description: Only the keys that begin with this text.
+          schema: { type: string, default: "" }
+        - name: process
+          in: query
+          description: The header `Rumor-Process` of the previous response, if this process connects again.
+          schema: { $ref: "#/components/schemas/Process" }
+      responses:
+        "200":
+          description: An endless response. The schema describes each line that is not empty.
+          headers:
+            Rumor-Process:
+              description: The value for the parameter `process` of later requests.
+              schema: { $ref: "#/components/schemas/Process" }
+          content:
+            application/x-ndjson:
+              schema: { $ref: "#/components/schemas/WatchLine" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/watches/{name}/ack:
+    post:
+      operationId: acknowledgeWatch
+      tags: [consumers]
+      summary: Accept or refuse the values that a watch with a name has received.
+      description: |
+        Only the newest acknowledgement counts, so send one at a time. The status is 404 if this node has no open
+        response for the process.
+      parameters:
+        - { $ref: "#/components/parameters/watch" }
+        - name: process
+          in: query
+          required: true
+          description: The header `Rumor-Process` of the response with the keys.
+          schema: { $ref: "#/components/schemas/Process" }
+        - name: outcome
+          in: query
+          description: With `failed`, the program keeps its earlier values, and waits and deployments fail.
+          schema: { enum: [handled, failed], default: handled }
+        - name: reason
+          in: query
+          description: Explains the outcome `failed`. The node keeps 200 characters.
+          schema: { type: string }
+      requestBody:
+        description: The field `ack` of a line. An empty body is a sign of life.
+        required: true
+        content:
+          text/plain:
+            schema: { type: string }
+      responses:
+        "200":
+          description: The node has accepted the acknowledgement.
+          content:
+            application/json:
+              schema: { type: object }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/handling/{origin}/{number}:
     get:
       operationId: handling
@@ -2245,6 +2323,12 @@ components:
       required: true
       description: The name of a consumer.
       schema: { type: string, pattern: "^(?!\\.+$)[A-Za-z0-9._-]{1,64}$" }
+    watch:
+      name: name
+      in: path
+      required: true
+      description: The name of a watch. All processes of a program use the same one.
+      schema: { type: string, pattern: "^(?!\\.+$)[A-Za-z0-9._-]{1,64}$" }
     origin:
       name: origin
       in: path
@@ -2608,6 +2692,21 @@ components:
             error: { type: string, description: An explanation for people. }
             code: { $ref: "#/components/schemas/Problem/properties/code" }
           additionalProperties: false
+    WatchLine:
+      oneOf:
+        - { $ref: "#/components/schemas/KeyValue" }
+        - description: The values are complete. Use them, and then acknowledge this text.
+          type: object
+          required: [ack]
+          properties:
+            ack: { type: string }
+          additionalProperties: false
+        - description: All current values follow, so discard the others at the next `ack`.
+          type: object
+          required: [reset]
+          properties:
+            reset: { type: boolean }
+          additionalProperties: false
     Consumer:
       type: object
       required: [host, name, client, topics, state, description, needs_attention, temporary]
@@ -2662,12 +2761,15 @@ components:
       additionalProperties: false
     Handling:
       type: object
-      required: [id, handled, hosts, handled_hosts, consumers]
+      required: [id, handled, hosts, handled_hosts, processes, consumers]
       properties:
         id: { $ref: "#/components/schemas/Id" }
         handled: { type: boolean, description: "There is a consumer, and each one has handled the record." }
         hosts: { type: integer, description: The hosts that have a consumer of the record. }
         handled_hosts: { type: integer, description: The hosts on which each consumer has handled it. }
+        processes:
+          description: The results with the state `handled`. Each process of a temporary consumer or job has its own.
+          type: integer
         consumers:
           type: array
           items:
@@ -2700,8 +2802,8 @@ components:
       additionalProperties: false
     BatchResult:
       description: |
-        `reached` and `missing` are present after a wait for members. `handled`, `hosts`, `handled_hosts` and
-        `consumers` are present with `wait=handled`.
+        `reached` and `missing` are present after a wait for members. `handled`, `hosts`, `handled_hosts`,
+        `processes` and `consumers` are present with `wait=handled`.
       type: object
       required: [id, count]
       properties:
@@ -2717,6 +2819,7 @@ components:
         handled: { type: boolean, description: "Each topic has a consumer, and each one has handled all its records." }
         hosts: { type: integer, description: The hosts that have a consumer of a record. }
         handled_hosts: { type: integer, description: The hosts on which each consumer has handled all its records. }
+        processes: { $ref: "#/components/schemas/Handling/properties/processes" }
         consumers:
           description: The worst result of each consumer. It has a reply only if the batch has one record.
           type: array
@@ -2733,10 +2836,11 @@ components:
         handled: { $ref: "#/components/schemas/Handling/properties/handled" }
         hosts: { $ref: "#/components/schemas/Handling/properties/hosts" }
         handled_hosts: { $ref: "#/components/schemas/Handling/properties/handled_hosts" }
+        processes: { $ref: "#/components/schemas/Handling/properties/processes" }
         consumers: { type: array, items: { $ref: "#/components/schemas/Handling/properties/consumers/items" } }
       dependentRequired:
         reached: [missing]
-        handled: [hosts, handled_hosts, consumers]
+        handled: [hosts, handled_hosts, processes, consumers]
       additionalProperties: false
     Member:
       type: object

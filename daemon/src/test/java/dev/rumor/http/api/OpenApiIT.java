@@ -63,6 +63,7 @@ class OpenApiIT {
         checkUsage(node);
         checkConsumers(node);
         checkTemporaryConsumer(node);
+        checkWatchWithAName(node);
         checkSenderThatIsCutOff(directory);
         checkJobs(node);
         checkErrors(node);
@@ -319,6 +320,22 @@ class OpenApiIT {
             change(node, "DELETE", path + "/failures", "?host=*", "", 200);
             change(node, "DELETE", path + "/failures", "?host=missing", "", 404);
             change(node, "DELETE", path, "", "", 200);
+        }
+    }
+
+    private void checkWatchWithAName(Rumor node) throws Exception {
+        String path = "/v1/watches/{name}";
+        node.set("named/a", new byte[0]).join();
+        try (HttpConsumer watch = new HttpConsumer(http, node, "/v1/watches/c/keys?prefix=named/")) {
+            List<JsonNode> lines = List.of(watch.next(), watch.next(), watch.next());
+            api.check(
+                    "POST",
+                    path + "/keys",
+                    watch.response(),
+                    lines.stream().map(JsonNode::toString).toList());
+            String ack = lines.getLast().get("ack").asString();
+            change(node, "POST", path + "/ack", "?" + watch.process(), ack, 200);
+            change(node, "POST", path + "/ack", "?process=0123456789abcdef", ack, 404);
         }
     }
 

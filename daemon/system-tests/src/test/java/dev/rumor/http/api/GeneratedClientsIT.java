@@ -79,7 +79,11 @@ class GeneratedClientsIT {
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (TestJob job = new TestJob(node, "web", "jobs/");
                 HttpConsumer _ = new HttpConsumer(http, node, "manual", "?topics=manual");
-                HttpConsumer auto = new HttpConsumer(http, node, "auto", "?topics=auto")) {
+                HttpConsumer auto = new HttpConsumer(http, node, "auto", "?topics=auto");
+                HttpConsumer shop = new HttpConsumer(http, node, "/v1/watches/shop/keys?prefix=flags/")) {
+            shop.next();
+            variables.put("process", shop.header("Rumor-Process"));
+            variables.put("ack", shop.nextAck());
             job.succeed();
             Thread.ofVirtual().start(() -> handleAll(node, auto));
             for (JsonNode call : CALLS) {

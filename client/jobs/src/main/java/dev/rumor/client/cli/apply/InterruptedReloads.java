@@ -4,7 +4,7 @@ import dev.rumor.client.Address;
 import dev.rumor.client.cli.common.GracefulStop;
 import dev.rumor.client.cli.watch.FileWrites;
 import dev.rumor.client.cli.watch.KeyState;
-import dev.rumor.client.shared.LocalTokens;
+import dev.rumor.client.security.LocalTokens;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
-package dev.rumor.client.shared;
+package dev.rumor.client.security;
 
-import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
 import java.io.File;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.util.Objects;
 /// Finds the tokens that the daemons on this host have written to their data directories.
 public final class LocalTokens {
 
-    static final String DATA_DIR_VARIABLE = "RUMOR_DATA_DIR";
+    public static final String DATA_DIR_VARIABLE = "RUMOR_DATA_DIR";
 
     /// A state directory contains the data directories as `CLUSTER/NAME`.
     private static final int DEPTH = 2;

@@ -1,11 +1,5 @@
-package dev.rumor.client.shared;
+package dev.rumor.client;
 
-import dev.rumor.client.Outcome;
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReceivedRecord;
-import dev.rumor.client.RecordConsumer;
-import dev.rumor.client.RumorException;
-import dev.rumor.client.RunningConsumer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +7,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// Passes the events of a consumer to the application, and acknowledges each one after its call.
+///
+/// This class is internal, and can change in any release.
 @NullMarked
 public final class CallbackConsumer extends ReopeningThread<RecordConsumer> implements RunningConsumer {
 

@@ -1,7 +1,6 @@
-package dev.rumor.client.shared;
+package dev.rumor.client;
 
-import dev.rumor.client.Address;
-import dev.rumor.client.Credentials;
+import dev.rumor.client.security.LocalTokens;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
 import java.util.LinkedHashSet;
@@ -14,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Finds the daemon and the credentials in the variables of a process, for commands and for Java programs. The names
 /// differ from those of the daemon, because both can run in the same environment.
+///
+/// This class is internal, and can change in any release.
 ///
 /// @param chosen the values of a command line, by the name of their variable
 @NullMarked

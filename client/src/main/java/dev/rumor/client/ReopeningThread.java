@@ -1,7 +1,5 @@
-package dev.rumor.client.shared;
+package dev.rumor.client;
 
-import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RumorException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
