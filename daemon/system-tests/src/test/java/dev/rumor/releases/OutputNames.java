@@ -452,6 +452,7 @@ final class OutputNames {
         String line = lines.next();
         for (; !line.startsWith("data: "); line = lines.next()) {
             type = line.startsWith("event: ") ? line.substring("event: ".length()) : type;
+            type = line.isEmpty() ? "message" : type;
         }
         names.add("event " + path + " " + type);
         addFields("event " + path + " " + type + " ", parse(line.substring("data: ".length())));
