@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("guides")
 class DocumentationIT {
 
+    /// This variable replaces the `pip install` of a reader.
+    static final String PYTHON_CLIENT = "PYTHONPATH=" + Checkout.ROOT.resolve("client/python");
+
     /// `-Dpages='keys|deploy'` runs only these pages.
     private static final String PAGES = System.getProperty("pages", "");
 
@@ -54,6 +57,12 @@ class DocumentationIT {
         }
         if (page.blocks("js").anyMatch(block -> block.text().contains("from '@"))) {
             Files.createSymbolicLink(home.resolve("node_modules"), npmPackages());
+        }
+        // Node.js also searches the parent, so this link does not conflict with the one above.
+        Path client = home.resolveSibling("node_modules/rumor-client");
+        if (page.blocks("js").anyMatch(block -> block.text().contains("'rumor-client'")) && !Files.exists(client)) {
+            Files.createDirectories(client.getParent());
+            Files.createSymbolicLink(client, Checkout.ROOT.resolve("client/node"));
         }
     }
 

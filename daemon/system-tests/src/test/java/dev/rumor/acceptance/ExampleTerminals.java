@@ -36,7 +36,7 @@ final class ExampleTerminals implements AutoCloseable {
 
     private static final Pattern KEEPS_RUNNING = Pattern.compile(
             "\\./rumor (cluster|daemon|watch|apply(?!.* --(once|dry-run))|tail(?!.* --limit)).*"
-                    + "|curl .*-N.*|(python3 (web|purge)|node shop).*",
+                    + "|curl .*-N.*|(python3 (web|app)|node (shop|app)).*",
             Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
@@ -46,6 +46,7 @@ final class ExampleTerminals implements AutoCloseable {
     /// Consul's ports get the same free ports as those from 7600 and 7700.
     private static final int CONSUL_PORT = 8500;
 
+    private static final int HTTP_OFFSET = 100;
     private static final int CONSUL_OFFSET = 200;
 
     /// Text that differs in each run: cursors, record ids, origins, times, temporary directories, durations.
@@ -182,6 +183,8 @@ final class ExampleTerminals implements AutoCloseable {
                 "XDG_STATE_HOME",
                 "HOME=" + directory,
                 "CONSUL_HTTP_ADDR=127.0.0.1:" + (firstPort + CONSUL_OFFSET),
+                "RUMOR_URL=http://127.0.0.1:" + (firstPort + HTTP_OFFSET),
+                DocumentationIT.PYTHON_CLIENT,
                 "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1 -Duser.name=ada",
                 "bash",
                 "-c",

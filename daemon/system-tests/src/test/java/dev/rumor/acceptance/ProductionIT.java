@@ -9,7 +9,6 @@ import dev.rumor.docs.DocumentationPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,16 +35,15 @@ class ProductionIT {
         exec 2>&1
         unset XDG_STATE_HOME
         export HOME="$PWD" PATH="$PWD/../bin:$PATH" JAVA_HOME='%s' RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1 no_proxy='*'
+        export '%s'
         ssh() (cd "../$1" && sh -c "$2")
         scp() { cp "$2" "$3" "../${4%%:}"; }
-        """.formatted(System.getProperty("java.home"));
+        """.formatted(System.getProperty("java.home"), DocumentationIT.PYTHON_CLIENT);
 
     private final Map<String, NamespaceHosts.Host> hosts = new HashMap<>();
 
     /// The commands that prepare a new terminal of each host.
     private final Map<String, String> profiles = new HashMap<>();
-
-    private final List<Program> followers = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -60,7 +58,7 @@ class ProductionIT {
         for (String name : List.of("n1", "n2", "n3", "n4", "ops")) {
             hosts.put(name, network.add(name, "ip address add 10.0.0." + (hosts.size() + 1) + "/24 dev lan0"));
             profiles.put(name, PROFILE);
-            for (String page : List.of("reference/http", "guides/deploy", "guides/feature-flags")) {
+            for (String page : List.of("guides/applications", "guides/deploy", "guides/feature-flags")) {
                 DocumentationIT.saveFiles(DocumentationPage.read("docs/" + page + ".md"), directory.resolve(name));
             }
         }
@@ -80,24 +78,23 @@ class ProductionIT {
                 .flatMap(block -> block.examples().stream())
                 .forEach(this::type);
 
-        assertThat(followers).hasSize(2).allSatisfy(each -> {
-            assertThat(each.exitCode()).isEqualTo(1);
-            assertThat(each.outputLines()).anyMatch(line -> line.contains("401"));
-        });
         for (String member : MEMBERS) {
             assertThat(directory.resolve(member + "/access")).content().doesNotContain("ci ", "shop ");
             assertThat(run(member, "unset RUMOR_TOKEN_FILE; ! rumor access grant self --allow 'set *'"))
                     .contains("cannot sign");
         }
 
-        run("ops", "rumor access grant app --allow 'get shop/ get flags/' > ../n4/app.token");
+        run("ops", "rumor access grant app --allow 'get shop/ get flags/ read cache.*' > ../n4/app.token");
         profiles.merge("n4", "export RUMOR_TOKEN_FILE=app.token\n", String::concat);
-        theFollowersWaitForANewMember();
+        List<Program> applications = theApplicationsWaitForANewMember();
         theWebServerReadsThroughTheConsulApi();
         theFeatureFlagsArrive();
+
+        run("ops", "rumor access revoke app");
+        applications.forEach(each -> awaitOutput(each, "it is revoked or expired"));
     }
 
-    private void theFollowersWaitForANewMember() {
+    private List<Program> theApplicationsWaitForANewMember() throws IOException {
         run("ops", "scp -q credentials/* n4:");
         run("n4", "ip route add unreachable 10.0.0.1");
         awaitOutput(
@@ -107,14 +104,25 @@ class ProductionIT {
                                 + " --listen 10.0.0.4:7400 --seeds 10.0.0.1"
                                 + " --http 0.0.0.0:7500 --consul-http 127.0.0.1:8500"),
                 " ready on ");
-        List<Program> programs = List.of(
-                start("n4", "env SSL_CERT_FILE=data/https.crt python3 follow.py https://10.0.0.4:7500 shop/"),
-                start("n4", "env NODE_EXTRA_CA_CERTS=data/https.crt node follow.mjs https://10.0.0.4:7500 shop/"));
-        programs.forEach(each -> awaitOutput(each, "503"));
+        // The member joins only after both programs have reported the refusal, which can take long on a slow machine.
+        replace("n4/app.py", "Rumor()", "Rumor(timeout=300)");
+        replace("n4/app.mjs", "Rumor()", "Rumor({ timeout: 300_000 })");
+        List<Program> programs = Stream.of("python3 app.py", "node app.mjs")
+                .map(each -> start("n4", "env RUMOR_NODE=10.0.0.4 RUMOR_TLS_CA=data/https.crt " + each))
+                .toList();
+        programs.forEach(each -> awaitOutput(each, "the consumer 'purge': "));
 
         run("n4", "ip route delete unreachable 10.0.0.1");
 
-        programs.forEach(each -> awaitOutput(each, "'shop/rate': '100'"));
+        programs.forEach(each -> awaitOutput(each, "checkout: on cached: /prices /news"));
+        run("ops", "rumor broadcast --topic cache.pages /prices --wait handled --within 1m");
+        programs.forEach(each -> awaitOutput(each, "cached: /news"));
+        return programs;
+    }
+
+    private void replace(String file, String text, String replacement) throws IOException {
+        Path path = directory.resolve(file);
+        Files.writeString(path, Files.readString(path).replace(text, replacement));
     }
 
     private void theWebServerReadsThroughTheConsulApi() throws IOException {
@@ -137,9 +145,6 @@ class ProductionIT {
             profiles.merge(example.host(), command + "\n", String::concat);
         } else if (command.startsWith("rumor daemon")) {
             awaitOutput(start(example.host(), command), " ready on ");
-        } else if (command.matches("(python3|node) .*")) {
-            followers.add(start(example.host(), command));
-            awaitOutput(followers.getLast(), String.join("\n", example.output()));
         } else if (command.matches("rumor doctor|curl .*/ready")) {
             await().untilAsserted(() -> compare(example));
         } else {

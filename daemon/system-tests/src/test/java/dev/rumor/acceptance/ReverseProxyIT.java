@@ -2,6 +2,7 @@ package dev.rumor.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
@@ -65,48 +66,40 @@ class ReverseProxyIT {
 
     @Test
     void theExamplesFollowAPrefixAcrossARestart() throws IOException {
-        set("flags/old", "1");
+        set("flags/checkout", "old");
         List<Program> behindPlain = startExamples(plain);
         List<Program> all = Stream.of(behindPlain, startExamples(documented), startExamples(direct))
                 .flatMap(List::stream)
                 .toList();
-        awaitValues(all, "{'flags/old':'1'}");
+        awaitLastLine(all, "checkout: old ");
 
         node.close();
-        await().untilAsserted(() -> assertThat(behindPlain)
-                .allSatisfy(each -> assertThat(each.errorLines()).anyMatch(line -> line.contains("502"))));
-        changeKeysAndRestart();
-        awaitValues(all, "{'flags/new':'zürich'}");
+        awaitError(behindPlain, "502");
+        startNode("127.0.0.1:0"); // on another port, so that the programs certainly miss the change
+        set("flags/checkout", "zürich");
+        node.close();
+        startNode(direct);
+        awaitLastLine(all, "checkout: zürich ");
 
-        node.rumor().delete("flags/new").join();
-        set("other", "1");
+        node.rumor().delete("flags/checkout").join();
+        awaitLastLine(all, "checkout: on ");
         node.rumor().set("flags/binary", new byte[] {-1}).join();
-        await().untilAsserted(() -> assertThat(all)
-                .allSatisfy(each ->
-                        assertThat(lastValues(each)).isIn("{'flags/binary':b'\\xff'}", "{'flags/binary':<Bufferff>}")));
+        awaitError(all, "'flags/binary' is no UTF-8 text");
     }
 
     @Test
-    void theExampleOfAConsumerHandlesBroadcastsUntilItIsRemoved() throws IOException {
-        Path script = Files.writeString(
-                home.resolve("consume.py"),
-                DocumentationPage.read("docs/guides/consumers.md")
-                        .blocks("python")
-                        .findFirst()
-                        .orElseThrow()
-                        .text());
+    void theExamplesHandleBroadcastsUntilTheirConsumerIsRemoved() throws IOException {
         for (String address : List.of(direct, documented, plain)) {
-            Program consumer = run("python3", script.toString(), address);
-            await().until(() -> node.rumor().consumers("").join().size() == 1);
+            List<Program> examples = startExamples(address);
+            awaitLastLine(examples, "cached: /prices /news");
 
             assertThat(Curl.request(
                             "http://" + address + "/v1/broadcast?topic=cache.a&wait=handled&within=1m", "-d/prices"))
                     .startsWith("HTTP/1.1 201 ");
+            awaitLastLine(examples, "cached: /news");
 
             node.rumor().removeConsumer("purge", "").join();
-            assertThat(consumer.exitCode()).isEqualTo(1);
-            assertThat(consumer.outputLines()).containsExactly("cached: ['/news']");
-            assertThat(consumer.errorLines()).containsExactly("the consumer 'purge' was removed");
+            awaitError(examples, "the consumer 'purge' was removed");
         }
     }
 
@@ -210,11 +203,12 @@ class ReverseProxyIT {
 
     private List<Program> startExamples(String address) throws IOException {
         Path directory = Files.createTempDirectory(home, "examples");
-        Path python = Files.writeString(directory.resolve("follow.py"), example("python", "sys.argv"));
-        Path script = Files.writeString(directory.resolve("follow.mjs"), example("js", "process.argv"));
+        DocumentationIT.saveFiles(DocumentationPage.read("docs/guides/applications.md"), directory);
+        Stream.of("python3", "node").forEach(ExternalTool::required);
+        String url = "RUMOR_URL=http://" + address;
         return List.of(
-                run("python3", python.toString(), "http://" + address, "flags/"),
-                run("node", script.toString(), "http://" + address, "flags/"));
+                run("env", url, DocumentationIT.PYTHON_CLIENT, "python3", directory + "/app.py"),
+                run("env", url, "node", directory + "/app.mjs"));
     }
 
     private Program run(String... command) {
@@ -225,15 +219,17 @@ class ReverseProxyIT {
         return programs.getLast();
     }
 
-    private static void awaitValues(List<Program> examples, String expected) {
+    private static void awaitLastLine(List<Program> examples, String text) {
         await().untilAsserted(() -> assertThat(examples)
-                .allSatisfy(each ->
-                        assertThat(lastValues(each)).as("%s", each.errorLines()).isEqualTo(expected)));
+                .allSatisfy(each -> assertThat(each.outputLines())
+                        .as("%s", each.errorLines())
+                        .last(STRING)
+                        .contains(text)));
     }
 
-    private static String lastValues(Program example) {
-        List<String> lines = example.outputLines();
-        return lines.isEmpty() ? "" : lines.getLast().replace(" ", "");
+    private static void awaitError(List<Program> examples, String text) {
+        await().untilAsserted(() -> assertThat(examples)
+                .allSatisfy(each -> assertThat(each.errorLines()).anyMatch(line -> line.contains(text))));
     }
 
     private static void awaitStep(Program browser, String step) {
