@@ -22,6 +22,8 @@ info:
     Any request can also get a `Problem` with status 413 for an unexpected body, 414 or 431 for a URL or headers of more
     than 32 KiB, or 500 after an internal error.
 
+    Later releases can add fields to a response, so its schema allows additional properties.
+
     A generated client returns a list of JSON lines as bytes, and `contentSchema` describes each line. It cannot read
     an endless response. It also treats status 202 as a success, so check `reached` or `handled` after a wait.
   license:
@@ -750,7 +752,7 @@ paths:
                 required: [consumers]
                 properties:
                   consumers: { type: array, items: { $ref: "#/components/schemas/Consumer" } }
-                additionalProperties: false
+                additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -781,7 +783,7 @@ paths:
                 required: [jobs]
                 properties:
                   jobs: { type: array, items: { $ref: "#/components/schemas/Job" } }
-                additionalProperties: false
+                additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -813,7 +815,7 @@ paths:
                 required: [removed_on]
                 properties:
                   removed_on: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Name" } }
-                additionalProperties: false
+                additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -847,7 +849,7 @@ paths:
                     description: The members that had the finding, possibly none.
                     type: array
                     items: { $ref: "#/components/schemas/Name" }
-                additionalProperties: false
+                additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -966,7 +968,7 @@ paths:
                   saved:
                     description: False if the disk is faulty or slow. The records can then repeat after a restart.
                     type: boolean
-                additionalProperties: false
+                additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -1998,7 +2000,7 @@ paths:
                         flags: { type: string, description: The flags of the Consul API as a decimal number. }
                         staged: { const: true, description: This node shows the value of a rollout. }
                         preview: { type: string }
-                      additionalProperties: false
+                      additionalProperties: true
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -2368,12 +2370,12 @@ components:
             required: [forgotten_on]
             properties:
               forgotten_on: { type: array, items: { type: string }, description: The members that had such reads. }
-            additionalProperties: false
+            additionalProperties: true
     Stored:
       description: This node has stored the change.
       content:
         application/json:
-          schema: { type: object, additionalProperties: false }
+          schema: { type: object, additionalProperties: true }
     Problem:
       description: The request failed.
       content:
@@ -2439,7 +2441,7 @@ components:
         detail:
           description: An explanation for people.
           type: string
-      additionalProperties: false
+      additionalProperties: true
     Acknowledged:
       type: object
       required: [id]
@@ -2454,7 +2456,7 @@ components:
           items: { $ref: "#/components/schemas/Name" }
       dependentRequired:
         reached: [missing]
-      additionalProperties: false
+      additionalProperties: true
     Purged:
       type: object
       required: [id, remains_in]
@@ -2473,7 +2475,7 @@ components:
           items: { $ref: "#/components/schemas/Name" }
       dependentRequired:
         reached: [missing]
-      additionalProperties: false
+      additionalProperties: true
     KeyValue:
       type: object
       required: [key, id, node, time]
@@ -2512,7 +2514,7 @@ components:
           - required: [value_base64]
           - required: [value_hidden]
           - required: [deleted]
-      additionalProperties: false
+      additionalProperties: true
     History:
       type: object
       required: [complete, entries]
@@ -2526,7 +2528,7 @@ components:
           description: The newest first.
           type: array
           items: { $ref: "#/components/schemas/HistoryEntry" }
-      additionalProperties: false
+      additionalProperties: true
     HistoryEntry:
       type: object
       required: [key, id, node, time]
@@ -2547,7 +2549,7 @@ components:
         lost: { description: A node that had not received this write has replaced its value., const: true }
         late: { description: The write may have restored a key whose deletion the node had forgotten., const: true }
         follows_gap: { description: The node may lack writes of this key directly before this one., const: true }
-      additionalProperties: false
+      additionalProperties: true
     Reverted:
       type: object
       required: [plan, atomic, count, changes]
@@ -2568,7 +2570,7 @@ components:
             count: { $ref: "#/components/schemas/Count" }
             keys: { description: "The first 1,000 keys.", type: array, items: { type: string } }
             unnamed: { description: Whether the node may also have lost the names of deleted keys., type: boolean }
-          additionalProperties: false
+          additionalProperties: true
         changes:
           description: The first 1,000 changes, sorted by key.
           type: array
@@ -2580,8 +2582,8 @@ components:
               action: { enum: [add, change, delete] }
               current: { description: The value that is replaced., $ref: "#/components/schemas/Id" }
               restored: { description: The write whose value returns., $ref: "#/components/schemas/Id" }
-            additionalProperties: false
-      additionalProperties: false
+            additionalProperties: true
+      additionalProperties: true
     KeyEvent:
       oneOf:
         - { $ref: "#/components/schemas/KeyValue" }
@@ -2593,20 +2595,20 @@ components:
               description: The value that has replaced the lost one.
               $ref: "#/components/schemas/KeyValue"
             lost: { $ref: "#/components/schemas/KeyValue" }
-          additionalProperties: false
+          additionalProperties: true
         - description: The data of `live`.
           type: object
           required: [cursor]
           properties:
             cursor: { $ref: "#/components/schemas/Cursor" }
-          additionalProperties: false
+          additionalProperties: true
         - { $ref: "#/components/schemas/Suffix" }
         - description: The data of `reset`.
           type: object
           required: [reset]
           properties:
             reset: { const: true }
-          additionalProperties: false
+          additionalProperties: true
     Event:
       oneOf:
         - { $ref: "#/components/schemas/Record" }
@@ -2618,14 +2620,14 @@ components:
           required: [cursor]
           properties:
             cursor: { $ref: "#/components/schemas/Cursor" }
-          additionalProperties: false
+          additionalProperties: true
     Suffix:
       description: The data of `live` or `cursor` with a suffix.
       type: object
       required: [cursor_suffix]
       properties:
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
-      additionalProperties: false
+      additionalProperties: true
     Record:
       type: object
       required: [id, node, topic, time]
@@ -2647,7 +2649,7 @@ components:
         origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
       if: { type: object }
       then: { oneOf: [{ required: [payload] }, { required: [payload_base64] }] }
-      additionalProperties: false
+      additionalProperties: true
     Gap:
       description: Records that were deleted or lost before they were read.
       type: object
@@ -2660,13 +2662,13 @@ components:
             from: { $ref: "#/components/schemas/Id" }
             to: { $ref: "#/components/schemas/Id" }
             origin: { deprecated: true, description: "Use `from`.", $ref: "#/components/schemas/Name" }
-          additionalProperties: false
+          additionalProperties: true
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
         ack: { $ref: "#/components/schemas/Ack" }
       if: { type: object }
       then: { oneOf: [{ required: [cursor] }, { required: [cursor_suffix] }] }
-      additionalProperties: false
+      additionalProperties: true
     Contact:
       description: The data of `contact`.
       type: object
@@ -2674,7 +2676,7 @@ components:
       properties:
         contact: { type: boolean, description: "False while no other member is connected, so records can be late." }
         out_of_contact_ms: { $ref: "#/components/schemas/Count" }
-      additionalProperties: false
+      additionalProperties: true
     Ack:
       description: Only for a consumer. The id to acknowledge, which is the id of a record, or the last id of a gap.
       $ref: "#/components/schemas/Id"
@@ -2691,7 +2693,7 @@ components:
           properties:
             error: { type: string, description: An explanation for people. }
             code: { $ref: "#/components/schemas/Problem/properties/code" }
-          additionalProperties: false
+          additionalProperties: true
     WatchLine:
       oneOf:
         - { $ref: "#/components/schemas/KeyValue" }
@@ -2700,13 +2702,13 @@ components:
           required: [ack]
           properties:
             ack: { type: string }
-          additionalProperties: false
+          additionalProperties: true
         - description: All current values follow, so discard the others at the next `ack`.
           type: object
           required: [reset]
           properties:
             reset: { type: boolean }
-          additionalProperties: false
+          additionalProperties: true
     Consumer:
       type: object
       required: [host, name, client, topics, state, description, needs_attention, temporary]
@@ -2736,8 +2738,8 @@ components:
             id: { $ref: "#/components/schemas/Id" }
             reason: { type: string }
             time: { $ref: "#/components/schemas/Time" }
-          additionalProperties: false
-      additionalProperties: false
+          additionalProperties: true
+      additionalProperties: true
     Job:
       type: object
       required: [host, name, directory, state, description, needs_attention]
@@ -2757,8 +2759,8 @@ components:
             time: { $ref: "#/components/schemas/Time" }
             message: { type: string }
             staged: { type: boolean, description: A rollout was still testing it. }
-          additionalProperties: false
-      additionalProperties: false
+          additionalProperties: true
+      additionalProperties: true
     Handling:
       type: object
       required: [id, handled, hosts, handled_hosts, processes, consumers]
@@ -2790,8 +2792,8 @@ components:
                   states.
               description: { type: string, description: The state for people., examples: ["failing: exit code 1"] }
               reply: { type: string, description: Only for a client that may read the topic. }
-            additionalProperties: false
-      additionalProperties: false
+            additionalProperties: true
+      additionalProperties: true
     BatchRecord:
       description: A record of a batch. It has either `payload` or `payload_base64`. A field with null counts as absent.
       type: object
@@ -2824,7 +2826,7 @@ components:
           description: The worst result of each consumer. It has a reply only if the batch has one record.
           type: array
           items: { $ref: "#/components/schemas/Handling/properties/consumers/items" }
-      additionalProperties: false
+      additionalProperties: true
     BroadcastResult:
       description: With `wait=handled`, it has the fields of `Handling`, and otherwise those of `Acknowledged`.
       type: object
@@ -2841,7 +2843,7 @@ components:
       dependentRequired:
         reached: [missing]
         handled: [hosts, handled_hosts, processes, consumers]
-      additionalProperties: false
+      additionalProperties: true
     Member:
       type: object
       required: [name, state, reachability, ephemeral, joined, addresses, version]
@@ -2864,7 +2866,7 @@ components:
         holds_back:
           description: Whether this member keeps the cluster version from rising.
           type: boolean
-      additionalProperties: false
+      additionalProperties: true
     DoctorReport:
       type: object
       required: [status, members, answered, findings]
@@ -2927,7 +2929,7 @@ components:
                 enum: [heard, lost, broken]
               last_heard: { description: Missing if never., $ref: "#/components/schemas/Time" }
               round_trip_us: { description: In microseconds. Missing if it is unknown., type: integer, format: int64 }
-            additionalProperties: false
+            additionalProperties: true
         changes:
           description: The last changes that this node has seen since its start, the oldest one first.
           type: array
@@ -2937,7 +2939,7 @@ components:
             properties:
               time: { $ref: "#/components/schemas/Time" }
               kind: { enum: [unreachable, stopped, reachable, absent, present] }
-            additionalProperties: false
+            additionalProperties: true
         broken_links:
           description: All pairs of reachable members that cannot connect to each other, as far as this node knows.
           type: array
@@ -2950,7 +2952,7 @@ components:
           description: All members that were absent several times recently.
           type: array
           items: { $ref: "#/components/schemas/Name" }
-      additionalProperties: false
+      additionalProperties: true
     Pairs: { type: object, additionalProperties: { type: string } }
     CheckStatus: { enum: [passing, warning, critical] }
     Duration:
@@ -2983,7 +2985,7 @@ components:
         properties:
           address: { description: "A host or a URL.", type: string }
           port: { type: integer, minimum: 0, maximum: 65535 }
-        additionalProperties: false
+        additionalProperties: true
     CheckDefinition:
       description: Only a service file can define a script check.
       type: object
@@ -3038,7 +3040,7 @@ components:
           external: { description: "Whether `member` names an external node.", type: boolean }
           tagged_addresses: { $ref: "#/components/schemas/TaggedAddresses" }
           checks: { $ref: "#/components/schemas/Checks" }
-        additionalProperties: false
+        additionalProperties: true
     Checks:
       type: array
       items:
@@ -3053,7 +3055,7 @@ components:
           output: { type: string }
           service_id: { description: "Empty for a check of the member.", type: string }
           member: { description: "Only in `/v1/health`.", type: string }
-        additionalProperties: false
+        additionalProperties: true
     ServiceHealth:
       type: object
       required: [isolated, services, failing, truncated]
@@ -3069,10 +3071,10 @@ components:
               passing: { $ref: "#/components/schemas/Count" }
               warning: { $ref: "#/components/schemas/Count" }
               critical: { $ref: "#/components/schemas/Count" }
-            additionalProperties: false
+            additionalProperties: true
         failing: { $ref: "#/components/schemas/Checks" }
         truncated: { description: "Whether a list was cut after 500 elements.", type: boolean }
-      additionalProperties: false
+      additionalProperties: true
     Targets:
       description: The format of `http_sd_configs`.
       type: array
@@ -3082,7 +3084,7 @@ components:
         properties:
           targets: { type: array, items: { type: string } }
           labels: { $ref: "#/components/schemas/Pairs" }
-        additionalProperties: false
+        additionalProperties: true
     RolloutChange:
       type: object
       required: [key]
@@ -3102,7 +3104,7 @@ components:
           - required: [value_base64]
           - required: [value_hidden]
           - required: [deleted]
-      additionalProperties: false
+      additionalProperties: true
     RolloutPlan:
       type: object
       required: [changes]
@@ -3174,7 +3176,7 @@ components:
         rollout:
           description: Missing if no value differs. After a dry run, it shows the chosen hosts, and no node knows its id.
           $ref: "#/components/schemas/Rollout"
-      additionalProperties: false
+      additionalProperties: true
     Rollout:
       type: object
       required: [id, state, reason, author, author_verified, message, advancing_member, started, keys, hidden_keys,
@@ -3216,7 +3218,7 @@ components:
               healthy: { type: integer }
               failed: { type: integer }
               silent: { type: integer }
-            additionalProperties: false
+            additionalProperties: true
         succeeded:
           description: Whether the rollout has completed. A deployment also needs `allow_untested`, or no untested key.
           type: boolean
@@ -3232,7 +3234,7 @@ components:
                   `tested`: a program has received the value, and a gate has passed afterwards. `untested`: the key has
                   users, but no test. `unknown`: no user is known, but some members could not say whether they use it.
                 enum: [tested, untested, unused, unknown, unchanged]
-            additionalProperties: false
+            additionalProperties: true
         untested_keys: { type: integer, description: Includes hidden keys. }
         services: { type: array, items: { type: string } }
         waiting_for: { type: string, description: Completes the words "waiting for". Empty after the end. }
@@ -3249,7 +3251,7 @@ components:
               author: { type: string, description: Absent if it is not known. }
               verified: { type: boolean, description: Whether the author is the name of a token or certificate. }
               time: { $ref: "#/components/schemas/Time" }
-            additionalProperties: false
+            additionalProperties: true
         deployment: { type: boolean, description: "Only a deployment has `deadline`, `allow_untested` and `approve_after`." }
         deadline: { $ref: "#/components/schemas/Time" }
         allow_untested: { type: boolean }
@@ -3269,12 +3271,12 @@ components:
                   the keys, and goes last. The rollout needs only the reports of `user` and `member`.
                 enum: [user, member, unknown, absent, maintenance, left]
               reason: { type: string }
-            additionalProperties: false
+            additionalProperties: true
         changes:
           description: Only with the parameter `values`, and in the response to a deployment.
           type: array
           items: { $ref: "#/components/schemas/RolloutChange" }
-      additionalProperties: false
+      additionalProperties: true
     Usage:
       type: object
       required: [key, prefix, complete, hosts]
@@ -3293,8 +3295,8 @@ components:
               reason: { type: string, description: Why clients can be missing. }
               truncated: { type: boolean, description: Whether the member has more clients than fit into its answer. }
               clients: { type: array, items: { $ref: "#/components/schemas/UsageClient" } }
-            additionalProperties: false
-      additionalProperties: false
+            additionalProperties: true
+      additionalProperties: true
     UsageClient:
       description: One use of a key or a prefix. The texts come from other programs, and can contain any character.
       type: object
@@ -3318,8 +3320,8 @@ components:
             reason: { type: string, description: A failure with staged values remains for an hour in any state. }
             output: { type: string, description: The last lines of a failed command. }
             output_hidden: { type: boolean, description: Whether there is output that the asking client may not see. }
-          additionalProperties: false
-      additionalProperties: false
+          additionalProperties: true
+      additionalProperties: true
     SchemaRules:
       type: array
       items:
@@ -3329,7 +3331,7 @@ components:
           pattern: { type: string }
           format: { type: string }
           json_schema: { type: string, description: The text of the schema. }
-        additionalProperties: false
+        additionalProperties: true
     SchemaReport:
       type: object
       required: [id, checked, unchecked, invalid, violations]
@@ -3349,8 +3351,8 @@ components:
             properties:
               key: { type: string }
               problem: { type: string }
-            additionalProperties: false
-      additionalProperties: false
+            additionalProperties: true
+      additionalProperties: true
     MemberState:
       description: A new member is `joining` until it has received the existing records.
       enum: [joining, active]
@@ -3382,7 +3384,7 @@ components:
           type: array
           items: { $ref: "#/components/schemas/Name" }
         committed: { deprecated: true, description: "Compare `stored` with `active`.", type: boolean }
-      additionalProperties: false
+      additionalProperties: true
     Status:
       type: object
       required: [name, cluster, origin, records, bytes, logs, members, connected, limits, version, ephemeral]
@@ -3411,7 +3413,7 @@ components:
               committed:
                 description: All active members have stored the records up to this number.
                 $ref: "#/components/schemas/Number"
-            additionalProperties: false
+            additionalProperties: true
         members: { $ref: "#/components/schemas/Count" }
         connected:
           description: The number of members that this node is connected to.
@@ -3425,7 +3427,7 @@ components:
             max_payload: { $ref: "#/components/schemas/Count" }
             retain_bytes: { $ref: "#/components/schemas/Count" }
             retain_hard: { $ref: "#/components/schemas/Count" }
-          additionalProperties: false
+          additionalProperties: true
         version: { type: string }
         ephemeral: { type: boolean }
         cluster_version: { $ref: "#/components/schemas/ClusterVersion" }
@@ -3459,7 +3461,7 @@ components:
           type: array
           items: { $ref: "#/components/schemas/MemberFault" }
         keys: { $ref: "#/components/schemas/KeyUsage" }
-      additionalProperties: false
+      additionalProperties: true
     MemberFault:
       description: A member that has a disk fault, is too small for the keys, or catches up after either.
       type: object
@@ -3474,7 +3476,7 @@ components:
         behind_ms:
           description: For how long the member has been unable to store or apply some record. Release 0.3 does not state it.
           $ref: "#/components/schemas/Count"
-      additionalProperties: false
+      additionalProperties: true
     KeyUsage:
       description: The keys of this node, and their limits.
       type: object
@@ -3494,7 +3496,7 @@ components:
         problem:
           description: Empty unless this node cannot hold the keys of its cluster; then a sentence with the solution.
           type: string
-      additionalProperties: false
+      additionalProperties: true
     ClusterVersion:
       description: The release whose features the cluster can use, for example `0.3`. It never falls.
       type: string
@@ -3536,8 +3538,8 @@ components:
               lagging:
                 description: Whether the member has lacked records of this node for at least two seconds.
                 type: boolean
-            additionalProperties: false
-      additionalProperties: false
+            additionalProperties: true
+      additionalProperties: true
     Spread:
       description: The members that have stored a record. It is sent again after each change.
       type: object
@@ -3556,4 +3558,4 @@ components:
           description: Use `stored_after_ms`.
           type: object
           additionalProperties: { type: number, minimum: 0 }
-      additionalProperties: false
+      additionalProperties: true

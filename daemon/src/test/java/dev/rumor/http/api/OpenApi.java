@@ -31,7 +31,8 @@ final class OpenApi {
 
     OpenApi(String yaml) {
         description = new YAMLMapper().readTree(yaml);
-        String json = description.toString();
+        // A client must accept the fields of later releases, but this release must describe each of its own.
+        String json = description.toString().replace("\"additionalProperties\":true", "\"additionalProperties\":false");
         schemas = SchemaRegistry.withDefaultDialect(
                 SpecificationVersion.DRAFT_2020_12, builder -> builder.schemas(Map.of(LOCATION, json)));
     }
