@@ -28,7 +28,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                 + group(help, "Check the cluster", "doctor", "status", "members")
                 + group(help, "Connect programs", "apply", "service", "consul")
                 + group(help, "Send messages", "broadcast", "read", "tail", "consumers")
-                + group(help, "Manage access", "access", "init", "secret", "token")
+                + group(help, "Manage access", "access", "init", "secret", "token", "authority")
                 + group(help, "Copy data", "import", "export", "backup", "restore")
                 + group(help, "Run and remove nodes", "daemon", "leave", "evict", "data")
                 + group(help, "Try and measure", "cluster", "simulate", "bench", "maelstrom")

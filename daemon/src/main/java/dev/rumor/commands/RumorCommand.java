@@ -85,6 +85,7 @@ public final class RumorCommand implements Runnable {
         commands.put(
                 "restore",
                 () -> RestoreCommand.spec(stdio, new BackupFiles(RumorCommand::defaultNodeName, stdio.in())));
+        commands.put("authority", () -> new AuthorityCommand(stdio, environment));
         commands.put("data", () -> DataCommand.commandLine(stdio, environment));
         commands.put("consul", () -> ConsulCommand.commandLine(stdio, environment));
         commands.put("warm-up", () -> new WarmUpCommand());

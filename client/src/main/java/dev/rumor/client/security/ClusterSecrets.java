@@ -31,6 +31,7 @@ public final class ClusterSecrets {
     private final Path file;
     private final List<String> wholeLines = new ArrayList<>();
     private final List<String> bareSecrets = new ArrayList<>();
+    private final List<byte[]> authoritySeeds = new ArrayList<>();
     private final List<String> formerSecrets = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
@@ -89,6 +90,7 @@ public final class ClusterSecrets {
             warnings.add(place + " has quotes, which are part of the secret; all hosts need the same line");
         }
         Matcher secret = SECRET.matcher(line);
+        authoritySeeds.add(Encoding.hash("https authority", Encoding.utf8(secret.matches() ? secret.group(1) : line)));
         if (!secret.matches()) {
             warnings.add(place + " contains spaces, and the whole line is used as a secret; if it is a comment,"
                     + " start it with #");
@@ -115,6 +117,11 @@ public final class ClusterSecrets {
     /// The keys that a node proves. With two secrets in the file, only the whole lines fit into a handshake.
     public List<byte[]> privateKeys() {
         return secrets().limit(MAX_SECRETS).map(ClusterSecrets::privateKey).toList();
+    }
+
+    /// The sources of the authorities for HTTPS, in the order of the file. Text next to a secret does not change them.
+    public List<byte[]> authoritySeeds() {
+        return List.copyOf(authoritySeeds);
     }
 
     /// The keys that a token trusts.

@@ -10,6 +10,7 @@ import dev.rumor.protocol.Settings.Tree;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.settings.ConfigSources;
+import dev.rumor.settings.HttpHosts;
 import dev.rumor.settings.Setting;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -116,7 +117,13 @@ public final class Config {
                 : new NodeSecurity.Authority(
                         get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
         return new NodeSecurity.Options(
-                name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
+                name,
+                get(NodeSettings.CLUSTER),
+                mode,
+                find(NodeSettings.ACCESS_FILE),
+                dataDir(),
+                hosts,
+                find(HttpHosts.SETTING).orElse(List.of()));
     }
 
     private static long retainHard(ConfigSources sources) {

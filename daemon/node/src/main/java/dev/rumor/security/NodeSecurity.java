@@ -48,13 +48,15 @@ public final class NodeSecurity implements Authenticator {
 
     /// @param dataDir empty for an ephemeral node
     /// @param hosts the host names and IP addresses for a new self-signed HTTPS certificate
+    /// @param httpHosts the host names for the certificate from the [SecretAuthority]
     public record Options(
             String name,
             String cluster,
             Mode mode,
             Optional<Path> accessFile,
             Optional<Path> dataDir,
-            List<String> hosts) {}
+            List<String> hosts,
+            List<String> httpHosts) {}
 
     private final Options options;
     private final NodeKey key;
@@ -83,7 +85,8 @@ public final class NodeSecurity implements Authenticator {
                 CertifiedKey https = directory.isPresent()
                         ? SelfSigned.open(directory.get(), options.hosts())
                         : SelfSigned.generate(options.hosts());
-                yield new Reloaded<>(List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https));
+                yield new Reloaded<>(
+                        List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https, options.httpHosts()));
             }
             case Authority files ->
                 new Reloaded<>(

@@ -42,9 +42,9 @@ import org.bouncycastle.util.IPAddress;
 final class SelfSigned {
 
     /// The certificate never expires, because the clocks of the hosts can be wrong.
-    private static final Date BEGIN = Date.from(Instant.EPOCH);
+    static final Date BEGIN = Date.from(Instant.EPOCH);
 
-    private static final Date END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
+    static final Date END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
     private static final String KEY_FILE = "https.key";
 
@@ -135,7 +135,7 @@ final class SelfSigned {
     }
 
     /// The signer of Bouncy Castle loads hundreds of classes for other algorithms, which remain in memory.
-    private static final class Signer implements ContentSigner {
+    static final class Signer implements ContentSigner {
 
         private final ByteArrayOutputStream content = new ByteArrayOutputStream();
         private final ASN1ObjectIdentifier algorithm;
@@ -162,7 +162,7 @@ final class SelfSigned {
         }
     }
 
-    private static GeneralNames names(List<String> hosts) {
+    static GeneralNames names(List<String> hosts) {
         return new GeneralNames(hosts.stream()
                 .distinct()
                 .map(each ->

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.interfaces.EdECKey;
 import java.util.List;
 import java.util.concurrent.Executor;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -39,15 +40,31 @@ final class TlsContext extends SslContext {
     private final boolean prefersEd25519;
 
     TlsContext(Role role, List<CertifiedKey> own, TrustManager[] trust) throws IOException {
+        this(role, keyManagers(own), trust, own.getFirst().key() instanceof EdECKey);
+    }
+
+    TlsContext(HttpsKeys keys) throws IOException {
+        this(Role.SERVER, new KeyManager[] {keys}, new TrustManager[0], false);
+    }
+
+    private TlsContext(Role role, KeyManager[] keys, TrustManager[] trust, boolean prefersEd25519) throws IOException {
         this.role = role;
-        this.prefersEd25519 = own.getFirst().key() instanceof EdECKey;
+        this.prefersEd25519 = prefersEd25519;
         try {
             context = SSLContext.getInstance("TLS");
-            context.init(CertifiedKey.keyManagers(own), trust, null);
+            context.init(keys, trust, null);
         } catch (GeneralSecurityException e) {
             throw new SSLException(e.getMessage(), e);
         }
         context.getServerSessionContext().setSessionCacheSize(MAX_SESSIONS);
+    }
+
+    private static KeyManager[] keyManagers(List<CertifiedKey> own) throws IOException {
+        try {
+            return CertifiedKey.keyManagers(own);
+        } catch (GeneralSecurityException e) {
+            throw new SSLException(e.getMessage(), e);
+        }
     }
 
     SSLContext context() {

@@ -36,7 +36,7 @@ record TlsMaterial(
         SslContext https,
         List<X509Certificate> httpsChain) {
 
-    static TlsMaterial ofSecret(Path file, CertifiedKey https) throws IOException {
+    static TlsMaterial ofSecret(Path file, CertifiedKey https, List<String> httpHosts) throws IOException {
         ClusterSecrets secrets = ClusterSecrets.read(file);
         // Every host that connects receives one of these certificates, so they contain no name.
         CertifiedKey own = SelfSigned.generateEd25519();
@@ -50,7 +50,7 @@ record TlsMaterial(
                 new byte[0],
                 accepting(List.of(own, forClients)),
                 connecting(own),
-                new TlsContext(Role.SERVER, List.of(https), new TrustManager[0]),
+                new TlsContext(new HttpsKeys(https, secrets.authoritySeeds().getFirst(), httpHosts)),
                 https.chain());
     }
 

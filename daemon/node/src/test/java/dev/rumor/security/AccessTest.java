@@ -128,7 +128,8 @@ class AccessTest extends SecuredNodes {
                 new NodeSecurity.Secret(file("secret")),
                 Optional.empty(),
                 Optional.of(data),
-                List.of("localhost"));
+                List.of("localhost"),
+                List.of());
         NodeSecurity first = NodeSecurity.open(options);
         first.saveLocalToken(new Address("127.0.0.1", 1));
         NodeSecurity second = NodeSecurity.open(options);

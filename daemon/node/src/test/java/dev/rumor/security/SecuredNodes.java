@@ -169,8 +169,8 @@ abstract class SecuredNodes {
 
     /// The credentials of a node that does not run.
     static NodeSecurity credentials(String name, NodeSecurity.Mode mode) throws IOException {
-        return NodeSecurity.open(
-                new NodeSecurity.Options(name, "default", mode, Optional.empty(), Optional.empty(), List.of()));
+        return NodeSecurity.open(new NodeSecurity.Options(
+                name, "default", mode, Optional.empty(), Optional.empty(), List.of(), List.of()));
     }
 
     Socket openTcp(Rumor node) throws IOException {

@@ -1,17 +1,15 @@
 package dev.rumor.http.api;
 
 import dev.rumor.client.Address;
+import dev.rumor.settings.HttpHosts;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
 
 /// The settings of the HTTP interface.
 public final class HttpSettings {
 
     private static final int DEFAULT_PORT = 7500;
-    private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9_-]+([.][a-z0-9_-]+)*");
 
     public static final SettingGroup GROUP = new SettingGroup("HTTP");
 
@@ -25,15 +23,7 @@ public final class HttpSettings {
     public static final Setting<Boolean> READ_ONLY =
             GROUP.add(Setting.flag("http-read-only", "Refuse broadcasts, consumers and changes of keys over HTTP."));
 
-    public static final Setting<List<String>> HOSTS = GROUP.add(Setting.of(
-                    "http-hosts",
-                    "NAME[,NAME...]",
-                    "",
-                    text -> Setting.split(text).map(HttpSettings::parseHostName).toList(),
-                    "More host names that HTTP requests may use. IP addresses, names without a dot, and the hosts of "
-                            + "--http, --listen and --advertise are always allowed. All other names are refused, to "
-                            + "protect the node from malicious web pages (DNS rebinding).")
-            .withDefault(""));
+    public static final Setting<List<String>> HOSTS = GROUP.add(HttpHosts.SETTING);
 
     public static final Setting<Integer> MAX_CONNECTIONS = GROUP.add(Setting.number(
                     "http-max-connections",
@@ -54,12 +44,4 @@ public final class HttpSettings {
             "metrics-open", "Serve /metrics without a token and without HTTPS, even if the node uses security."));
 
     private HttpSettings() {}
-
-    private static String parseHostName(String text) {
-        String name = text.toLowerCase(Locale.ROOT);
-        if (!HOST_NAME.matcher(name).matches()) {
-            throw Setting.outOfRange(name, "host names without ports, as in rumor.example.org");
-        }
-        return name;
-    }
 }

@@ -13,7 +13,9 @@ import dev.rumor.daemon.DaemonNode;
 import dev.rumor.docs.DocumentationPage;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.program.ProgramSettings;
+import dev.rumor.security.SecretAuthority;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,8 +37,10 @@ class OpensslIT {
         import http.client, ssl, sys
         context = ssl.create_default_context(cafile=sys.argv[1])
         context.verify_flags |= ssl.VERIFY_X509_STRICT
-        connection = http.client.HTTPSConnection("127.0.0.1", int(sys.argv[2]), context=context, timeout=60)
+        connection = http.client.HTTPConnection("127.0.0.1", int(sys.argv[2]), timeout=60)
+        connection.connect()
         try:
+            connection.sock = context.wrap_socket(connection.sock, server_hostname=sys.argv[3])
             connection.request("GET", "/live")
             print(connection.getresponse().status)
         except ssl.SSLCertVerificationError as error:
@@ -85,6 +89,8 @@ class OpensslIT {
         shell("openssl rand -base64 32 > secret");
         start(Map.of("secret-file", "secret"));
         assertThat(python("data/https.crt")).isEqualTo("200");
+        Files.writeString(file("ca.crt"), SecretAuthority.certificates(file("secret")));
+        assertThat(python("ca.crt", "rumor")).isEqualTo("200");
     }
 
     @ParameterizedTest
@@ -140,11 +146,16 @@ class OpensslIT {
         settings.put("name", "n1");
         settings.put("listen", "127.0.0.1:" + ports.get(0));
         settings.put("http", "127.0.0.1:" + ports.get(1));
+        settings.put("http-hosts", "rumor");
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 
     private String python(String trusted) {
-        return ExternalTool.required("python3").run(STRICT_CLIENT, "-", "" + file(trusted), "" + ports.get(1));
+        return python(trusted, "127.0.0.1");
+    }
+
+    private String python(String trusted, String host) {
+        return ExternalTool.required("python3").run(STRICT_CLIENT, "-", "" + file(trusted), "" + ports.get(1), host);
     }
 
     private void shell(String... lines) {

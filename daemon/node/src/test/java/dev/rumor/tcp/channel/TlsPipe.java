@@ -48,7 +48,13 @@ public final class TlsPipe {
     static NodeSecurity securityWithSecret(Path directory) throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
         return NodeSecurity.open(new NodeSecurity.Options(
-                "n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
+                "n1",
+                "rumor",
+                new NodeSecurity.Secret(secret),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of()));
     }
 
     static void transfer(EmbeddedChannel from, EmbeddedChannel to) {

@@ -39,7 +39,13 @@ class NodeSignaturesTest {
         Path secret =
                 Files.writeString(Files.createTempFile(directory, "secret", ""), Encoding.text(Encoding.random()));
         var options = new NodeSecurity.Options(
-                "n1", "test", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of());
+                "n1",
+                "test",
+                new NodeSecurity.Secret(secret),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         owner = new NodeSignatures(NodeSecurity.open(options), "test");
         other = new NodeSignatures(NodeSecurity.open(options), "test");
     }
