@@ -226,6 +226,7 @@
             <!-- Testcontainers must not pull its own images, because a registry may not be available. Without its reaper
                  (Ryuk), it removes its containers when this JVM ends. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
             <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
             <!-- Inside a container, it would otherwise pull an image to find its host. -->
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>

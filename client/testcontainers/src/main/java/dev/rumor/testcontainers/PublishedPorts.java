@@ -29,7 +29,9 @@ final class PublishedPorts {
     ///
     /// @param host the name by which the test reaches the engine
     /// @param system the operating system that the engine reports
-    void bind(Ports ports, String host, @Nullable String system) {
+    /// @param isReusable leaves the numbers to Docker, because Testcontainers reuses only a container that was
+    ///     created with the same bindings
+    void bind(Ports ports, String host, @Nullable String system, boolean isReusable) {
         String address = bindAddress(host, system);
         chosen = new HashMap<>(kept);
         ports.getBindings().forEach((port, bindings) -> {
@@ -38,7 +40,7 @@ final class PublishedPorts {
                 String givenPort = bindings[k].getHostPortSpec();
                 bindings[k] = new Ports.Binding(
                         givenAddress == null || givenAddress.isEmpty() ? address : givenAddress,
-                        givenPort == null || givenPort.isEmpty()
+                        !isReusable && (givenPort == null || givenPort.isEmpty())
                                 ? chosen.computeIfAbsent(port, each -> freePort())
                                         .toString()
                                 : givenPort);

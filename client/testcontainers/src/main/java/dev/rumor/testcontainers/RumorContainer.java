@@ -43,7 +43,10 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
 
     private final PublishedPorts ports = new PublishedPorts();
     private volatile Duration timeout = Duration.ofMinutes(2);
-    private Runnable onCreated = () -> {};
+
+    /// Present for the daemons of a cluster.
+    private @Nullable Runnable onCreated;
+
     private @Nullable RumorClient client;
     private boolean isStarting;
 
@@ -72,7 +75,8 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
             ports.bind(
                     Objects.requireNonNull(create.getHostConfig()).getPortBindings(),
                     getHost(),
-                    dockerClient.infoCmd().exec().getOperatingSystem());
+                    dockerClient.infoCmd().exec().getOperatingSystem(),
+                    isShouldBeReused());
         });
         waitingFor(new AbstractWaitStrategy() {
             @Override
@@ -118,6 +122,25 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
         return super.withStartupTimeout(startupTimeout);
     }
 
+    /// Lets later runs of the tests use this daemon and its data, if Testcontainers has `testcontainers.reuse.enable`,
+    /// and no test calls [#stop]. Docker then chooses the ports, so they change when the daemon starts again.
+    ///
+    /// @throws IllegalStateException for a daemon of a cluster
+    @Override
+    public RumorContainer withReuse(boolean reusable) {
+        if (reusable && !canBeReused()) {
+            throw new IllegalStateException(name() + " cannot be reused, because a cluster creates new networks for"
+                    + " each run; use a single RumorContainer");
+        }
+        return super.withReuse(reusable);
+    }
+
+    /// Testcontainers remembers the ports of the first start, but those of a reusable container change.
+    @Override
+    public InspectContainerResponse getContainerInfo() {
+        return isShouldBeReused() && getContainerId() != null ? getCurrentContainerInfo() : super.getContainerInfo();
+    }
+
     /// Starts the daemon, and returns when it accepts writes. If its container exists and has exited, the daemon keeps
     /// its data. Log consumers follow only the first run of a container.
     ///
@@ -156,7 +179,15 @@ public final class RumorContainer extends GenericContainer<RumorContainer> {
 
     @Override
     protected void containerIsCreated(String containerId) {
-        onCreated.run();
+        if (onCreated != null) {
+            onCreated.run();
+        }
+    }
+
+    /// Testcontainers refuses each class with its own [#containerIsCreated], but only a cluster needs that method.
+    @Override
+    protected boolean canBeReused() {
+        return onCreated == null;
     }
 
     @Override

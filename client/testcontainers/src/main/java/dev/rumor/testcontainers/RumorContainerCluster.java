@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,11 +39,9 @@ public final class RumorContainerCluster implements Startable {
     /// a moment after both have been connected.
     private static final Duration STABLE = Duration.ofSeconds(1);
 
-    /// Publishes the ports. The containers cannot reach each other in this network.
-    private final Network clientNetwork = Network.builder()
-            .createNetworkCmdModifier(
-                    create -> create.withOptions(Map.of("com.docker.network.bridge.enable_icc", "false")))
-            .build();
+    /// Publishes the ports. The daemons do not use it among themselves, see [GossipNetworks]. Docker could forbid that
+    /// only with the kernel module `br_netfilter`, which many hosts lack.
+    private final Network clientNetwork = Network.newNetwork();
 
     private final List<RumorContainer> daemons;
     private final GossipNetworks gossip;

@@ -82,6 +82,13 @@ class ArgumentsTest {
     }
 
     @Test
+    void aDaemonOfAClusterCannotBeReused() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> cluster.withEachDaemon(each -> each.withReuse(true)))
+                .withMessageContaining("n1 cannot be reused");
+    }
+
+    @Test
     void aTimeoutMustBePositive() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.daemon(1).withStartupTimeout(Duration.ZERO))

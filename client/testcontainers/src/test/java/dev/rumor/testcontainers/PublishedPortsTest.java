@@ -17,7 +17,7 @@ class PublishedPortsTest {
     private Binding bind(Binding given, String host, String system) {
         ExposedPort port = ExposedPort.tcp(7400);
         Ports ports = new Ports(port, given);
-        published.bind(ports, host, system);
+        published.bind(ports, host, system, false);
         return ports.getBindings().get(port)[0];
     }
 

@@ -70,7 +70,8 @@ class TestcontainersIT {
         assertRemoved(networks);
     }
 
-    /// Tries each address of n3 from the container of n1. The address of n2 shows that the command can succeed.
+    /// Tries the advertised name, the gossip address and the published port of n3 from the container of n1. The address
+    /// of n2 shows that the command can succeed.
     private static void assertOnlyItsGroupIsReachable(RumorContainerCluster cluster) {
         DaemonContainer n1 = new DaemonContainer("n1", cluster.daemon(1));
         String n2 = new DaemonContainer("n2", cluster.daemon(2))
@@ -82,13 +83,19 @@ class TestcontainersIT {
 
         DaemonContainer n3 = new DaemonContainer("n3", cluster.daemon(3));
         List<String> addresses = Stream.concat(
-                        n3.networks().stream().map(ContainerNetwork::getIpAddress),
-                        Stream.of(n1.gateway() + ":" + n3.container().address().port()))
+                        n3.gossipNetworks().stream().map(ContainerNetwork::getIpAddress),
+                        Stream.of(
+                                "n3.gossip.test",
+                                n1.gateway() + ":" + n3.container().address().port()))
                 .toList();
         assertThat(addresses.parallelStream()
                         .map(each -> n1.execute(List.of("status", "--node", each, "--timeout", "2s"))))
                 .hasSize(3)
                 .allSatisfy(result -> assertThat(result.getStderr()).containsAnyOf("cannot reach", "no answer from"));
+
+        // The groups stay apart although the network of the clients has no filter, which would need br_netfilter.
+        assertThat(n1.rumor("status", "--node", "n3", "--timeout", TestTimeout.OPTION))
+                .contains("n3");
     }
 
     @Test
@@ -119,6 +126,27 @@ class TestcontainersIT {
             cluster.start();
             assertThat(keys(daemon.client())).isEmpty();
             assertThat(bindings(daemon)).containsExactlyInAnyOrderElementsOf(bindings);
+        }
+    }
+
+    /// The pom sets `TESTCONTAINERS_REUSE_ENABLE`.
+    @Test
+    void aReusedDaemonHasTheDataOfTheEarlierRun(RumorImage image) {
+        String run = UUID.randomUUID().toString();
+        try (RumorContainer first =
+                        new RumorContainer(image.name()).withLabel("run", run).withReuse(true);
+                RumorContainer second =
+                        new RumorContainer(image.name()).withLabel("run", run).withReuse(true)) {
+            first.start();
+            set(first.client(), "earlier");
+            second.start();
+            assertThat(second.getContainerId()).isEqualTo(first.getContainerId());
+            assertThat(keys(second.client())).containsExactly("earlier");
+            assertThat(bindings(second)).extracting(Ports.Binding::getHostIp).containsOnly("127.0.0.1");
+
+            Docker.run("stop", "--time=60", second.getContainerId());
+            second.start();
+            assertThat(keys(second.client())).containsExactly("earlier");
         }
     }
 
