@@ -54,9 +54,11 @@ spec:
             # A name that follows it to its next address.
             - --advertise
             - $(POD_NAME).rumor:7400
-            # The names that other pods use.
+            # The names that other pods use, and can verify with the output of `rumor authority`.
             - --http-hosts
             - >-
+              rumor,
+              rumor-client,
               $(POD_NAME).rumor,
               rumor-client.$(POD_NAMESPACE),
               rumor-client.$(POD_NAMESPACE).svc,

@@ -42,9 +42,11 @@ spec:
             - daemon
             - --access-file
             - /credentials/access
-            # The names that pods in other namespaces use.
+            # The names that other pods use, and can verify with the output of `rumor authority`.
             - --http-hosts
             - >-
+              rumor,
+              rumor-client,
               rumor-client.$(POD_NAMESPACE),
               rumor-client.$(POD_NAMESPACE).svc,
               rumor-client.$(POD_NAMESPACE).svc.cluster.local,

@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.util.List;
@@ -39,14 +38,14 @@ class KubernetesTest {
     }
 
     @Test
-    void theNetworkPolicyInTheDocumentationIsValid() {
+    void theObjectsInTheDocumentationAreValid() {
         Stream<DocumentationPage.Block> examples =
                 DocumentationPage.read("docs/guides/kubernetes.md").blocks("yaml");
         assertThat(examples.map(each -> KubernetesManifests.parse(each.text())))
-                .singleElement()
-                .isInstanceOf(NetworkPolicy.class)
-                .satisfies(policy ->
-                        assertThat(KubernetesManifests.unknownFields(policy)).isEmpty());
+                .allSatisfy(each ->
+                        assertThat(KubernetesManifests.unknownFields(each)).isEmpty())
+                .extracting(HasMetadata::getKind)
+                .containsExactly("Pod", "NetworkPolicy");
     }
 
     @Test

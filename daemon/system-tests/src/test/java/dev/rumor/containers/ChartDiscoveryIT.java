@@ -1,5 +1,7 @@
 package dev.rumor.containers;
 
+import static dev.rumor.containers.ChartPods.address;
+import static dev.rumor.containers.ChartPods.rumor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,15 +10,13 @@ import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.HelmChart;
 import dev.rumor.docs.DocumentationPage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs a pod of the Helm chart, CoreDNS and an application as containers in a network without a route out. The
-/// aliases of Docker replace the names that Kubernetes gives to services and pods.
+/// Runs a pod of the Helm chart, CoreDNS and an application as containers.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @OneAtATime
 @Tag("kubernetes")
@@ -52,49 +51,35 @@ class ChartDiscoveryIT {
             print(error.code, error.read().decode())
         """;
 
-    /// The name of the network, and the prefix of the volumes.
-    private final String id = "rumor-chart-" + UUID.randomUUID();
-
-    private final List<String> containers = new ArrayList<>();
-    private RumorImage image;
+    private ChartPods pods;
+    private String credentials;
 
     @TempDir
     private Path directory;
 
     @BeforeEach
-    void createNetworkAndSecret(RumorImage built) {
-        image = built;
-        Docker.run("network", "create", "--internal", id);
-        Docker.run(
-                "run",
-                "--rm",
-                "--network=none",
-                volume("credentials"),
-                image.name(),
-                "init",
-                "/credentials",
-                "--as=web",
-                "--allow=register web",
-                "--bearer-file=/credentials/token");
-        // The permissions that the kubelet gives to the volumes of a pod with fsGroup.
-        Docker.run(
-                "run",
-                "--rm",
-                "--network=none",
-                volume("credentials"),
-                volume("data"),
-                RumorImage.DEBIAN,
-                "sh",
-                "-ec",
-                "chmod 440 /credentials/*; mkdir /data/lost+found; chown -R 0:65532"
-                        + " /credentials /data; chmod -R 770 /data");
+    void createNetworkAndSecret(RumorImage image) {
+        pods = new ChartPods(image);
+        credentials = pods.volume("credentials", "/credentials");
+        List<String> run = List.of("docker", "run", "--rm", "--network=none", credentials, image.name());
+        Stream.of(
+                        List.of(
+                                "init",
+                                "/credentials",
+                                "--as=web",
+                                "--allow=register web",
+                                "--bearer-file=/credentials/token"),
+                        List.of(
+                                "authority",
+                                "--secret-file=/credentials/cluster.secret",
+                                "--output=/credentials/ca.crt"))
+                .forEach(words -> Docker.execute(
+                        Stream.concat(run.stream(), words.stream()).toList(), Map.of()));
     }
 
     @AfterEach
     void remove() {
-        containers.forEach(each -> Docker.run("rm", "--force", "--volumes", each));
-        Docker.run("network", "rm", id);
-        Docker.run("volume", "rm", "--force", id + "-credentials", id + "-data");
+        pods.close();
     }
 
     @ParameterizedTest
@@ -126,21 +111,7 @@ class ChartDiscoveryIT {
     }
 
     private String startPod(List<HasMetadata> objects) {
-        PodSpec pod = HelmChart.pod(objects);
-        var user = pod.getSecurityContext();
-        List<String> words = new ArrayList<>(List.of("--hostname=rumor-0", "--read-only", "--cap-drop=ALL"));
-        words.add("--user=" + user.getRunAsUser() + ":" + user.getRunAsGroup());
-        pod.getVolumes().stream()
-                .filter(each -> each.getSecret() != null)
-                .forEach(each -> words.add(volume(each.getName()) + ":ro"));
-        for (String name : List.of("rumor", SERVICE, "rumor-0.rumor.rumor.svc.cluster.local")) {
-            words.add("--network-alias=" + name);
-        }
-        words.addAll(List.of("--tmpfs=/tmp:exec", volume("data"), image.name(), "daemon"));
-        HelmChart.settings(objects, "rumor-0").forEach((name, value) -> words.add("--" + name + "=" + value));
-        String daemon = start(words.toArray(String[]::new));
-        eventually(() -> assertThat(Docker.run("logs", daemon)).contains("rumor-0 ready on"));
-        return daemon;
+        return pods.startDaemon(objects, "rumor-0", credentials, "data");
     }
 
     /// Uses the block of the documentation, with the target of the DNS service.
@@ -159,44 +130,25 @@ class ChartDiscoveryIT {
         Path file = Files.writeString(
                 directory.resolve("Corefile"), block.replace("ADDRESS", address(daemon) + ":" + port));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        return start("--volume=" + file + ":/Corefile:ro", COREDNS, "-conf", "/Corefile");
+        return pods.start("--volume=" + file + ":/Corefile:ro", COREDNS, "-conf", "/Corefile");
     }
 
     /// Like a pod, the application asks CoreDNS directly. The resolver of Docker may forward no query from an internal
     /// network.
     private ExampleApplication startApplication(String url, String daemon, String nameServer) throws IOException {
         Path resolver = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + address(nameServer) + "\n");
-        return new ExampleApplication(start(
+        return new ExampleApplication(pods.start(
                 "--volume=" + resolver + ":/etc/resolv.conf:ro",
                 "--add-host=" + SERVICE + ":" + address(daemon),
                 "--env=CONSUL_HTTP_ADDR=" + url,
                 "--env=CONSUL_HTTP_TOKEN_FILE=" + (url.startsWith("https") ? "/credentials/token" : ""),
-                "--env=CONSUL_HTTP_SSL_VERIFY=false",
-                volume("credentials"),
+                "--env=CONSUL_CACERT=/credentials/ca.crt",
+                credentials,
                 "--volume=" + Checkout.ROOT.resolve("deploy/example") + ":/example:ro",
                 PYTHON,
                 "python3",
                 "/example/web.py",
                 "--reachable-from=" + SERVICE));
-    }
-
-    private String start(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("docker", "create", "--no-healthcheck", "--network=" + id));
-        command.addAll(List.of(arguments));
-        containers.add(Docker.execute(command, Map.of()));
-        return Docker.run("start", containers.getLast());
-    }
-
-    private String volume(String name) {
-        return "--volume=" + id + "-" + name + ":/" + name;
-    }
-
-    private static String rumor(String daemon, String words) {
-        return Docker.run(("exec " + daemon + " rumor " + words).split(" "));
-    }
-
-    private static String address(String container) {
-        return Docker.run("inspect", "--format={{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}", container);
     }
 
     private static void eventually(ThrowingRunnable assertion) {

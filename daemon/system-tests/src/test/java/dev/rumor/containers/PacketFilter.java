@@ -65,12 +65,19 @@ record PacketFilter(DaemonContainer daemon) {
     }
 
     private static List<String> command(long pid, String... rule) {
+        List<String> command = inNetworkOf(pid, "iptables", "-w");
+        command.addAll(List.of(rule));
+        return command;
+    }
+
+    /// Returns a command that runs a program of this host as root in the network namespace of the process.
+    static List<String> inNetworkOf(long pid, String... words) {
         List<String> command = new ArrayList<>();
         if (!"root".equals(System.getProperty("user.name"))) {
             command.addAll(List.of("sudo", "-n"));
         }
-        command.addAll(List.of("nsenter", "--target", "" + pid, "--net", "iptables", "-w"));
-        command.addAll(List.of(rule));
+        command.addAll(List.of("nsenter", "--target", "" + pid, "--net"));
+        command.addAll(List.of(words));
         return command;
     }
 }

@@ -14,32 +14,35 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// A real `kube-apiserver` and its etcd on the loopback interface. It validates and stores objects, but runs no
-/// pods. All commands name its kubeconfig, so they never use a cluster of the developer.
-final class ApiServer implements AutoCloseable {
+/// A real `kube-apiserver` and its etcd on this host. It validates and stores objects, but runs no pods.
+/// All commands name its kubeconfig, so they never use a cluster of the developer.
+public final class ApiServer implements AutoCloseable {
 
     private static final String KUBECONFIG = """
         apiVersion: v1
         kind: Config
         current-context: test
         contexts: [{name: test, context: {cluster: test, user: test}}]
-        clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: apiserver.crt}}]
+        clusters: [{name: test, cluster: {server: "https://%s:%d", certificate-authority: apiserver.crt}}]
         users: [{name: test, user: {token: "%s"}}]
         """;
 
     private final List<Program> programs = new ArrayList<>();
     private final List<Integer> ports = DaemonProcess.freePorts(3);
     private final Path directory;
+    private final String address;
 
-    ApiServer(Path directory) {
+    /// @param address the loopback address, or that of this host in a network of the test
+    public ApiServer(Path directory, String address) {
+        this.address = address;
         Stream.of("etcd", "kube-apiserver", "kubectl", "helm").forEach(ExternalTool::required);
         this.directory = directory;
     }
 
-    void start() throws IOException {
+    public void start() throws IOException {
         String token = UUID.randomUUID().toString();
         Files.writeString(directory.resolve("tokens"), token + ",admin,1,system:masters\n");
-        Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(ports.get(0), token));
+        Files.writeString(directory.resolve("kubeconfig"), KUBECONFIG.formatted(address, ports.get(0), token));
         Files.writeString(
                 directory.resolve("accounts.key"),
                 ExternalTool.required("openssl").run("", "ecparam", "-genkey", "-noout", "-name", "prime256v1"));
@@ -54,8 +57,8 @@ final class ApiServer implements AutoCloseable {
                 directory,
                 "kube-apiserver",
                 "--etcd-servers=" + etcd,
-                "--bind-address=127.0.0.1",
-                "--advertise-address=127.0.0.1",
+                "--bind-address=" + address,
+                "--advertise-address=" + address,
                 "--endpoint-reconciler-type=none",
                 "--secure-port=" + ports.get(0),
                 "--cert-dir=.",
@@ -72,13 +75,13 @@ final class ApiServer implements AutoCloseable {
     }
 
     /// A warning, such as a violation of the security level of the namespace, fails the test.
-    String kubectl(String words) {
+    public String kubectl(String words) {
         return run("kubectl", words + " --warnings-as-errors", "--cache-dir=" + directory.resolve("cache"));
     }
 
     /// The options override the `HELM_KUBE` variables, which have priority over the kubeconfig.
     String helm(String words) {
-        return run("helm", words + " --kube-context=test", "--kube-apiserver=https://127.0.0.1:" + ports.get(0));
+        return run("helm", words + " --kube-context=test", "--kube-apiserver=https://" + address + ":" + ports.get(0));
     }
 
     private String run(String program, String words, String option) {

@@ -38,7 +38,7 @@ class HelmIT {
 
     @Test
     void theApiServerAcceptsBothFormsWithAndWithoutHelm() throws IOException {
-        try (ApiServer server = new ApiServer(directory)) {
+        try (ApiServer server = new ApiServer(directory, "127.0.0.1")) {
             server.start();
             install(server, "nodes", "DaemonSet", "deploy/kubernetes/daemonset", "privileged");
             install(server, "fixed", "StatefulSet", "deploy/kubernetes", "restricted");
