@@ -5,6 +5,8 @@
 #
 # `down` abandons the data of these daemons, and a restart of Docker leaves them stopped. ../compose.yaml keeps both.
 # docs/guides/docker.md lists the variables for images and ports.
+#
+# Each mounted directory of the clone has the option `z`, without which SELinux denies a container access to it.
 
 x-init: &init
   image: ${RUMOR_IMAGE:-rumor}
@@ -44,6 +46,14 @@ services:
     command: init /credentials --as compose-admin --allow admin --token-file /data/token
     volumes: ["credentials:/credentials", "admin-token:/data"]
 
+  # Writes the certificate with which applications verify the daemons.
+  init-ca:
+    <<: *init
+    profiles: [discovery]
+    depends_on: *after-init
+    command: authority --output /data/ca.crt
+    volumes: ["credentials:/credentials:ro", "ca:/data"]
+
   # Runs one command with the admin token. The profile keeps `up` from starting it.
   admin:
     profiles: [admin]
@@ -64,7 +74,9 @@ services:
     pull_policy: never
     # The name `rumor` resolves to the addresses of all daemons.
     command: daemon --seeds rumor:7400
-    environment: *credentials
+    environment:
+      <<: *credentials
+      RUMOR_HTTP_HOSTS: rumor
     depends_on:
       init-admin:
         condition: service_completed_successfully
@@ -99,7 +111,7 @@ services:
     ports:
       - "127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"
     volumes:
-      - ./prometheus:/etc/prometheus:ro
+      - ./prometheus:/etc/prometheus:ro,z
       - prometheus:/prometheus
       - metrics-token:/run/secrets/rumor:ro
     # This group can read the token.
@@ -119,8 +131,8 @@ services:
     ports:
       - "127.0.0.1:${GRAFANA_PORT:-3000}:3000"
     volumes:
-      - ./grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./grafana/dashboards:/var/lib/grafana/dashboards:ro
+      - ./grafana/provisioning:/etc/grafana/provisioning:ro,z
+      - ./grafana/dashboards:/var/lib/grafana/dashboards:ro,z
       - grafana:/var/lib/grafana
     restart: unless-stopped
 
@@ -130,12 +142,16 @@ services:
     <<: *daemon
     profiles: [discovery]
     hostname: agent
+    environment:
+      <<: *credentials
+      RUMOR_HTTP_HOSTS: agent.rumor
     # With --transient, the cluster does not wait for this member after you have stopped it.
     command: >-
       daemon --seeds rumor:7400 --transient --consul-http 0.0.0.0:8500 --dns 0.0.0.0:53
       --check-networks ${CHECK_NETWORKS:-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16},${DNS_NETWORK:-198.18.53}.0/24
     depends_on:
       rumor: {condition: service_started}
+      init-ca: {condition: service_completed_successfully}
       init-web: {condition: service_completed_successfully}
       init-traefik: {condition: service_completed_successfully}
     ports:
@@ -144,7 +160,7 @@ services:
       - "127.0.0.1:${DNS_PORT:-8600}:53/udp"
       - "127.0.0.1:${DNS_PORT:-8600}:53/tcp"
     networks:
-      default:
+      default: {aliases: [agent.rumor]}
       dns:
         ipv4_address: &name-server ${DNS_NETWORK:-198.18.53}.53
     sysctls:
@@ -180,17 +196,16 @@ services:
       # This group can read the token.
       user: "65534:65532"
       environment:
-        CONSUL_HTTP_ADDR: https://agent:8500
+        CONSUL_HTTP_ADDR: https://agent.rumor:8500
         CONSUL_HTTP_TOKEN_FILE: /run/secrets/rumor/token
-        # With a secret, each daemon signs its own certificate.
-        CONSUL_HTTP_SSL_VERIFY: "false"
+        CONSUL_CACERT: /run/rumor/ca.crt
       restart: unless-stopped
       read_only: true
       cap_drop: [ALL]
       security_opt: ["no-new-privileges:true"]
     image: ${PYTHON_IMAGE:-python:3.13-slim}
     command: python3 /example/web.py --reachable-from rumor
-    volumes: ["./example:/example:ro", "web-token:/run/secrets/rumor:ro"]
+    volumes: ["./example:/example:ro,z", "web-token:/run/secrets/rumor:ro", "ca:/run/rumor:ro"]
     # These two lines let a container resolve names such as web.service.consul.
     networks: [default, dns]
     dns: [*name-server]
@@ -202,16 +217,16 @@ services:
     image: ${TRAEFIK_IMAGE:-traefik:v3.7.1}
     command:
       - --entryPoints.web.address=:8000
-      - --providers.consulCatalog.endpoint.address=agent:8500
+      - --providers.consulCatalog.endpoint.address=agent.rumor:8500
       - --providers.consulCatalog.endpoint.scheme=https
-      - --providers.consulCatalog.endpoint.tls.insecureSkipVerify=true
+      - --providers.consulCatalog.endpoint.tls.ca=/run/rumor/ca.crt
       - --providers.consulCatalog.exposedByDefault=false
       - --providers.consulCatalog.refreshInterval=1s
       - --global.checkNewVersion=false
       - --global.sendAnonymousUsage=false
     ports:
       - "127.0.0.1:${TRAEFIK_PORT:-8000}:8000"
-    volumes: ["traefik-token:/run/secrets/rumor:ro"]
+    volumes: ["traefik-token:/run/secrets/rumor:ro", "ca:/run/rumor:ro"]
 
 networks:
   # Docker needs a fixed address for a name server. This range is neither public nor in the pools of Docker.
@@ -226,6 +241,7 @@ volumes:
   admin-token:
   web-token:
   traefik-token:
+  ca:
   credentials:
   metrics-token:
   prometheus:

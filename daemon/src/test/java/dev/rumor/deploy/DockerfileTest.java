@@ -3,9 +3,11 @@ package dev.rumor.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The rules for the Dockerfile that need no engine. `SourceBuildIT` builds it.
+/// The rules for the Dockerfile and for Compose that need no engine. `SourceBuildIT` runs both.
 class DockerfileTest {
 
     private final List<String> lines = Checkout.read("Dockerfile").lines().toList();
@@ -24,6 +26,19 @@ class DockerfileTest {
         assertThat(String.join("\n", lines).split("FROM dependencies AS build")[1])
                 .contains("$BUILD --offline")
                 .doesNotContainPattern("\\$BUILD(?! --offline)|mvn --");
+    }
+
+    /// SELinux denies a container access to a directory without this label.
+    @Test
+    void composeLabelsEachMountedDirectory() {
+        for (String file : List.of("compose.yaml", "deploy/compose.yaml")) {
+            assertThat(Pattern.compile("[.]/[^\\s\":]*:/[^\\s\"]*")
+                            .matcher(Checkout.read(file))
+                            .results()
+                            .map(MatchResult::group))
+                    .isNotEmpty()
+                    .allMatch(mount -> mount.endsWith(":ro,z"));
+        }
     }
 
     @Test

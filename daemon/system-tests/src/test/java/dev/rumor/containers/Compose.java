@@ -29,7 +29,7 @@ final class Compose implements AutoCloseable {
         environment.put("COMPOSE_PROJECT_NAME", "rumor-it-" + process);
         environment.put("RUMOR_IMAGE", image);
         environment.put("DNS_NETWORK", "198.19." + process % 256);
-        List.of("PROMETHEUS_PORT", "TRAEFIK_PORT", "CONSUL_PORT", "DNS_PORT")
+        List.of("PROMETHEUS_PORT", "TRAEFIK_PORT", "CONSUL_PORT", "DNS_PORT", "SHOP1_PORT", "SHOP2_PORT", "SHOP3_PORT")
                 .forEach(port -> environment.put(port, "0"));
     }
 
@@ -104,6 +104,6 @@ final class Compose implements AutoCloseable {
 
     @Override
     public void close() {
-        run("down", "--volumes", "--timeout", "5");
+        run("--profile=shop", "down", "--volumes", "--rmi=local", "--timeout", "5");
     }
 }

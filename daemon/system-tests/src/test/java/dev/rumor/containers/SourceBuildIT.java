@@ -39,7 +39,7 @@ class SourceBuildIT {
         compose = new Compose(Compose.VERSION_2, archive("first clone").resolve("compose.yaml"), IMAGE.name());
         DocumentationPage.read("README.md")
                 .blocks("sh")
-                .flatMap(block -> block.text().lines())
+                .flatMap(block -> ComposeShopIT.patient(block.text()).lines())
                 .filter(line -> line.startsWith("docker compose "))
                 .forEach(line -> lastOutput = compose.type("unset JAVA_HOME; " + line));
     }
@@ -61,8 +61,9 @@ class SourceBuildIT {
     }
 
     @Test
-    void anotherDaemonAndPrometheusHaveTheBroadcast() {
-        assertThat(lastOutput).isEqualTo("hello");
+    void allWorkersHaveHandledThePurgeAndPrometheusHasCountedIt() {
+        assertThat(lastOutput).contains(ComposeShopIT.HANDLED);
+        ComposeShopIT.assertFourWorkersEach(compose.type("docker compose exec n4 rumor consumers"));
         Prometheus prometheus = new Prometheus(compose.address("prometheus", 1, 9090));
         await("the broadcast").ignoreExceptions().until(() -> prometheus.hasData("sum(rumor_broadcasts_total) == 1"));
         await("the record on all daemons").until(() -> prometheus.hasData("count(rumor_records >= 1) == 5"));
