@@ -60,7 +60,8 @@ public record Handling(RecordId id, List<ConsumerResult> consumers) {
                 .count();
     }
 
-    /// The number of consumers and jobs that have handled the record. Each process of a temporary one counts.
+    /// The number of consumers and jobs that have handled the record. Each process of a temporary one counts, up
+    /// to about 20,000 in all.
     public static int handledProcesses(List<ConsumerResult> results) {
         return results.size() - unhandled(results).size();
     }

@@ -179,6 +179,18 @@ class ApplicationCommandsTest {
     }
 
     @Test
+    void aBroadcastCountsTheProcessesOfEachHost() {
+        ConsumerOptions options = ConsumerOptions.of("purge", "cache.*").temporary();
+        closeLater(client.consume(options, _ -> {}, () -> {}));
+        for (int k = 0; k < 3; k++) {
+            closeLater(n2.consume(options, _ -> {}, () -> {}));
+        }
+
+        assertThat(run(n1, "broadcast --topic cache.pages /prices" + HANDLED).out())
+                .endsWith("handled on 2 of 2 hosts (4 processes)\n");
+    }
+
+    @Test
     void aGapIsRepeatedUntilItsFunctionSucceeds() {
         // A consumer gets a gap when it gives up a topic whose records are waiting.
         client.consume(ConsumerOptions.of("purge", "old.*")).close();

@@ -235,7 +235,7 @@ class ConsumerCommandsTest {
         List<RunningCommand> workers = List.of(start(n2, tail), start(n2, tail));
         await().untilAsserted(() -> assertThat(run(n1, "consumers").out()).contains("running (2 processes)"));
         Result result = run(n1, "broadcast --topic shared --wait handled --within 2m x");
-        assertThat(result.out()).endsWith("\nhandled on 1 of 1 hosts\n");
+        assertThat(result.out()).endsWith("\nhandled on 1 of 1 hosts (2 processes)\n");
         assertThat(workers).extracting(RunningCommand::result).containsOnly(new Result(0, "x\n", ""));
         await().untilAsserted(() -> assertThat(run(n1, "consumers").out()).doesNotContain("shared"));
     }

@@ -5,11 +5,14 @@ import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.wire.frame.MalformedException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Combines the results of the topics of a batch. Each topic has a wait of its own, because consumers begin, change
@@ -38,7 +41,16 @@ public final class BatchResults {
         Map<ConsumerResult, ConsumerResult> worst = new TreeMap<>(Comparator.comparing(ConsumerResult::host)
                 .thenComparing(each -> each.host().isEmpty() ? each.description() : each.name()));
         all.forEach(each -> worst.merge(each, each, (one, other) -> rank(other) < rank(one) ? other : one));
-        return List.copyOf(worst.values());
+        // Each process has a line of its own, and the topics can have different processes.
+        Map<ConsumerResult, Long> lines = new HashMap<>();
+        byTopic.values()
+                .forEach(results -> results.stream()
+                        .filter(each -> each.state() == State.HANDLED)
+                        .collect(Collectors.groupingBy(each -> each, Collectors.counting()))
+                        .forEach((result, count) -> lines.merge(result, count, Math::max)));
+        return worst.values().stream()
+                .flatMap(each -> Stream.generate(() -> each).limit(lines.getOrDefault(each, 1L)))
+                .toList();
     }
 
     private static int rank(ConsumerResult result) {

@@ -183,13 +183,16 @@ final class NamedConsumer {
         Stream<Result> ofAwaited = awaited.isEmpty()
                 ? Stream.of()
                 : Stream.of(Result.of(entry.id(), ConsumerResult.State.STOPPED, NOT_CONNECTED));
-        return Stream.concat(
+        List<Result> all = Stream.concat(
                         processes.stream()
                                 .filter(each -> each.entry().topics().matches(record.topic()))
                                 .map(each -> each.result(record)),
                         ofAwaited)
                 .filter(each -> !each.beganLater())
+                .toList();
+        return all.stream()
                 .min(Comparator.comparingInt(NamedConsumer::rank))
+                .map(worst -> worst.withProcesses(all.size()))
                 .orElseGet(() -> Result.ended(entry.id()));
     }
 

@@ -22,8 +22,9 @@ import java.util.Set;
 /// The consumers or jobs for which a [HandlingWait] waits, with their results.
 final class WaitResults<T extends ProgramEntry<T>> {
 
-    /// Keeps the report below the size of a frame.
+    // These limits keep the report below the size of a frame.
     private static final int MAX_REPLY_BYTES = 4 << 20;
+    private static final int MAX_LINES_OF_PROCESSES = 20_000;
 
     private record Key(String host, String name, long id) {}
 
@@ -153,8 +154,8 @@ final class WaitResults<T extends ProgramEntry<T>> {
             // A wait does not trust the clocks, which could hide a consumer.
             boolean isOmitted = asksOnce && (isSilent ? !awaited.follows(consumer) : result.state() == State.REMOVED);
             if (!isOmitted && !result.beganLater()) {
-                // As for temporary consumers, each process that has handled the change has a line.
-                shown.addAll(Collections.nCopies(result.state() == State.HANDLED ? result.processes() : 1, line));
+                shown.add(line);
+                addFurtherProcesses(line, result, shown);
             } else if (!asksOnce && result.state() == State.HANDLED && awaited.follows(consumer)) {
                 ended.add(line);
             }
@@ -163,5 +164,14 @@ final class WaitResults<T extends ProgramEntry<T>> {
                 .stream()
                         .sorted(Comparator.comparing(ConsumerResult::host).thenComparing(ConsumerResult::name))
                         .toList();
+    }
+
+    /// Each process has a line if all of them have handled the change. Only the first one has a reply.
+    private static void addFurtherProcesses(ConsumerResult line, Result result, List<ConsumerResult> shown) {
+        if (line.state() == State.HANDLED && shown.size() < MAX_LINES_OF_PROCESSES) {
+            shown.addAll(Collections.nCopies(
+                    result.processes() - 1,
+                    new ConsumerResult(line.host(), line.name(), line.state(), line.description(), Optional.empty())));
+        }
     }
 }

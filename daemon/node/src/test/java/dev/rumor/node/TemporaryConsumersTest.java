@@ -151,7 +151,8 @@ class TemporaryConsumersTest {
         CompletableFuture<Handling> waiting = broadcast(node);
         workers.forEach(TestConsumers::handle);
         assertThat(waiting.join().isHandled()).isTrue();
-        assertThat(waiting.join().consumers()).hasSize(200);
+        assertThat(waiting.join().consumers()).hasSize(ConsumerOptions.MAX_TEMPORARY);
+        assertThat(waiting.join().consumers().stream().distinct()).hasSize(200);
         work(node, ConsumerOptions.of("durable"));
     }
 

@@ -63,7 +63,7 @@ public final class ConsumerCodec {
     ///
     /// @param id see [dev.rumor.wire.entries.ConsumerEntry]
     /// @param beganLater see `HandlingAnswer` in questions.proto
-    /// @param processes more than one only for a temporary job
+    /// @param processes more than one only for a temporary consumer or job
     public record Result(
             long id, ConsumerResult.State state, String description, String reply, boolean beganLater, int processes) {
 
@@ -78,6 +78,12 @@ public final class ConsumerCodec {
         /// For a temporary consumer or job whose processes have ended, or have begun after the record.
         public static Result ended(long id) {
             return new Result(id, ConsumerResult.State.HANDLED, "ended", "", true);
+        }
+
+        /// A member can claim any number.
+        public Result withProcesses(long count) {
+            return new Result(
+                    id, state, description, reply, beganLater, Math.clamp(count, 1, ConsumerOptions.MAX_TEMPORARY));
         }
 
         /// Whether another question would get the same answer.
@@ -159,7 +165,8 @@ public final class ConsumerCodec {
                 .setState(each.state().label())
                 .setDescription(each.description())
                 .setReply(each.reply())
-                .setBeganLater(each.beganLater()));
+                .setBeganLater(each.beganLater())
+                .setFurtherProcesses(each.processes() - 1));
         if (isTooLarge(answer)) {
             answer.getResultsBuilderList()
                     .forEach(each -> each.clearReply().setDescription(shorten(each.getDescription())));
@@ -183,11 +190,12 @@ public final class ConsumerCodec {
                 answer -> new Results(
                         answer.getResultsList().stream()
                                 .map(each -> new Result(
-                                        each.getId(),
-                                        ConsumerMessages.resultState(each.getState()),
-                                        each.getDescription(),
-                                        each.getReply(),
-                                        each.getBeganLater()))
+                                                each.getId(),
+                                                ConsumerMessages.resultState(each.getState()),
+                                                each.getDescription(),
+                                                each.getReply(),
+                                                each.getBeganLater())
+                                        .withProcesses(each.getFurtherProcesses() + 1L))
                                 .toList(),
                         answer.hasEntriesHash() ? OptionalLong.of(answer.getEntriesHash()) : OptionalLong.empty()));
     }

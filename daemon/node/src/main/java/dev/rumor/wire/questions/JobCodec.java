@@ -1,7 +1,6 @@
 package dev.rumor.wire.questions;
 
 import dev.rumor.client.ConsumerMessages;
-import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.JobMessages;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.protocol.JobMapper;
@@ -136,13 +135,11 @@ public final class JobCodec {
                 JobsReply.getDefaultInstance(),
                 reply -> new ConsumerCodec.Results(
                         reply.getJobsList().stream()
-                                .map(each -> new ConsumerCodec.Result(
-                                        each.getId(),
-                                        ConsumerMessages.resultState(each.getState()),
-                                        each.getDescription(),
-                                        "",
-                                        false,
-                                        Math.clamp(each.getFurtherProcesses() + 1L, 1, ConsumerOptions.MAX_TEMPORARY)))
+                                .map(each -> ConsumerCodec.Result.of(
+                                                each.getId(),
+                                                ConsumerMessages.resultState(each.getState()),
+                                                each.getDescription())
+                                        .withProcesses(each.getFurtherProcesses() + 1L))
                                 .toList(),
                         reply.hasEntriesHash() ? OptionalLong.of(reply.getEntriesHash()) : OptionalLong.empty()));
     }

@@ -67,6 +67,18 @@ class GeneratedClientsIT {
                         CALLS.valueStream().map(GeneratedClientsIT::name).toList());
     }
 
+    /// A Go client refuses the fields of a later release unless their schema allows them.
+    @Test
+    void onlyRequestsHaveClosedSchemas() {
+        assertThat(new YAMLMapper()
+                        .readTree(DESCRIPTION)
+                        .at("/components/schemas")
+                        .properties())
+                .filteredOn(each -> each.getValue().toString().contains("\"additionalProperties\":false"))
+                .extracting(Map.Entry::getKey)
+                .containsExactly("BatchRecord", "RolloutPlan", "DeployPlan");
+    }
+
     @ParameterizedTest
     @EnumSource
     void eachCallWorks(ClientGenerator generator, @TempDir Path directory) throws Exception {
