@@ -46,8 +46,8 @@ class ComposeShopIT {
             String client = "--volume '" + Checkout.ROOT.resolve("client/python") + ":/client:ro,z'";
             String application = block("rumor authority > ca.crt")
                     .strip()
-                    .replace("rumor-cluster", "$COMPOSE_PROJECT_NAME")
-                    .replaceFirst("web$", "");
+                    .replace("rumor-cluster", "${COMPOSE_PROJECT_NAME}")
+                    .replaceFirst("web$", "--pull=never");
             assertThat(compose.type("cd '%s'; %s %s $COMPOSE_PROJECT_NAME-shop1 %s"
                                     .formatted(directory, application, client, APPLICATION))
                             .lines())
