@@ -104,6 +104,6 @@ final class Compose implements AutoCloseable {
 
     @Override
     public void close() {
-        run("--profile=shop", "down", "--volumes", "--rmi=local", "--timeout", "5");
+        run("--profile=*", "down", "--volumes", "--rmi=local", "--timeout", "5");
     }
 }
