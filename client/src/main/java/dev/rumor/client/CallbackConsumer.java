@@ -90,7 +90,11 @@ public final class CallbackConsumer extends ReopeningThread<RecordConsumer> impl
     @Override
     public boolean isConnected() {
         try {
-            return source().filter(RecordConsumer::isConnected).isPresent() && !hasGap && !isOutOfContact;
+            return source().filter(RecordConsumer::isConnected)
+                            .filter(each -> !(each instanceof RemoteConsumer remote) || remote.isSettled())
+                            .isPresent()
+                    && !hasGap
+                    && !isOutOfContact;
         } catch (RumorException takenOver) {
             return false;
         }

@@ -32,10 +32,8 @@ final class ConsumerLink implements AutoCloseable {
 
     private static final long SIGNAL_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /// A daemon forgets a temporary consumer after 30 seconds without a signal.
-    private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(25).toNanos();
-
     final Acknowledger acknowledger;
+    final SignsOfLife signsOfLife = new SignsOfLife();
 
     /// Identifies this connection to the daemon.
     final long number = ThreadLocalRandom.current().nextLong() | 1;
@@ -56,6 +54,7 @@ final class ConsumerLink implements AutoCloseable {
     private long receivedBytes;
     private long takenBytes;
     private long signalledBytes;
+    private long loadedReplies;
     private volatile long signalNanos = System.nanoTime();
 
     /// Waits for the first reply.
@@ -146,6 +145,7 @@ final class ConsumerLink implements AutoCloseable {
         if (isDue && !connection.isBeforeRelease07()) {
             signalledBytes = takenBytes;
             signalNanos = System.nanoTime();
+            signsOfLife.sent();
             ClientRequest.Builder signal = ClientRequest.newBuilder();
             signal.getConsumerSignalBuilder().setTakenBytes(takenBytes);
             RumorClient.CALLBACKS.execute(() -> send(signal));
@@ -228,11 +228,16 @@ final class ConsumerLink implements AutoCloseable {
             position.update(read.getCursor());
             events = RecordMessages.steps(read).iterator();
             takenBytes += reply.getSerializedSize();
+            loadedReplies++;
             notifyAll();
         }
         signalIfDue();
         contact.update(
                 read.hasOutOfContactMs() ? Optional.of(Duration.ofMillis(read.getOutOfContactMs())) : Optional.empty());
+    }
+
+    synchronized boolean hasLoadedSecondReply() {
+        return loadedReplies > 1;
     }
 
     boolean hasEvent() {
@@ -254,7 +259,7 @@ final class ConsumerLink implements AutoCloseable {
 
     /// Whether this process has been suspended for so long that the daemon may have forgotten it.
     boolean wasSilent() {
-        return System.nanoTime() - signalNanos > MAX_SILENCE_NANOS;
+        return System.nanoTime() - signalNanos > SignsOfLife.MAX_SILENCE_NANOS;
     }
 
     /// @throws RumorException if the consumer was taken over or removed

@@ -35,6 +35,10 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     /// The link whose events the application gets. The receiving thread can have a newer one.
     private volatile ConsumerLink link;
 
+    /// The last link on which the application has dealt with the reply after the first one. That reply has the gap if
+    /// the daemon had forgotten the consumer.
+    private volatile ConsumerLink settled;
+
     /// Null until a step has reported the end of the receiving thread.
     private @Nullable RuntimeException failure;
 
@@ -51,6 +55,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
         this.reconnector = new Reconnector<>(List.of(node), connect, ClientIdentity.UNNAMED, logInOrder, this::start);
         reconnector.open();
         this.link = reconnector.current();
+        this.settled = link;
         Thread receiver = new Thread(this::receiveAll, "rumor-consumer");
         receiver.setDaemon(true);
         receiver.start();
@@ -99,6 +104,9 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
             if (failure != null) {
                 throw failure;
             }
+            if (link.hasLoadedSecondReply()) {
+                settled = link;
+            }
             try {
                 steps.take().run();
             } catch (InterruptedException e) {
@@ -136,6 +144,12 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     public boolean isConnected() {
         link.throwIfEnded();
         return !link.isBroken() && !(process.isTemporary() && link.wasSilent());
+    }
+
+    /// False while the application may have missed records, and has not dealt with their gap.
+    boolean isSettled() {
+        ConsumerLink current = link;
+        return current == settled && !(process.isTemporary() && current.signsOfLife.mayBeForgotten());
     }
 
     @Override

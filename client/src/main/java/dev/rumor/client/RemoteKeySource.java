@@ -12,6 +12,7 @@ final class RemoteKeySource implements ValueWatch.KeySource {
     private final String prefix;
     private final WatchReporter reporter;
     private final KeyWatch watch;
+    private final SignsOfLife signsOfLife = new SignsOfLife();
     private volatile String refusal = "";
 
     /// Whether the present connection has sent all changes.
@@ -26,7 +27,10 @@ final class RemoteKeySource implements ValueWatch.KeySource {
             ClientIdentity identity,
             Consumer<String> log) {
         this.prefix = prefix;
-        reporter = new WatchReporter(name, () -> refusal);
+        reporter = new WatchReporter(name, () -> {
+            signsOfLife.sent();
+            return refusal;
+        });
         reporter.setProcess(process);
         reporter.describeJob(JobReport.ofWatch(prefix, JobReport.Result.NONE));
         watch = reporter.openJob(name, List.of(prefix), true, List.of(node), connect, identity, reconnection -> {
@@ -54,7 +58,7 @@ final class RemoteKeySource implements ValueWatch.KeySource {
 
     @Override
     public boolean isConnected() {
-        return isLive && !watch.isOutOfContact();
+        return !signsOfLife.mayBeForgotten() && isLive && !watch.isOutOfContact();
     }
 
     @Override
