@@ -33,7 +33,9 @@ def check(values: Mapping[str, str]) -> None:
 
 
 cache = Cache()
-rumor = Rumor()
+# If a new worker raises because the daemon is down, gunicorn stops all workers. If it only waits for more than 30 s,
+# gunicorn replaces it.
+rumor = Rumor(timeout=60)
 purge = rumor.consume("cache.*", cache.remove, on_gap=cache.clear, name="purge")
 flags = rumor.watch("flags/", name="shop", on_change=check)
 
