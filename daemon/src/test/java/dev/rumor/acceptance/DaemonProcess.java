@@ -109,7 +109,7 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     /// Returns the first of `count` consecutive free ports. The ports 100, 200 and 300 above them are also free.
-    static int firstOfConsecutiveFreePorts(int count) {
+    public static int firstOfConsecutiveFreePorts(int count) {
         for (int attempt = 0; attempt < 100; attempt++) {
             int first = freePorts(1).getFirst();
             if (IntStream.range(first, first + count)
@@ -142,7 +142,7 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     /// The HTTP address; the option `--http` must be set.
-    String httpAddress() {
+    public String httpAddress() {
         return options.get(options.indexOf("--http") + 1);
     }
 

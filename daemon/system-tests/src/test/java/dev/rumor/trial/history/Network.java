@@ -20,10 +20,11 @@ import java.util.function.BiPredicate;
 
 /// Proxies on the loopback interface that carry all connections between the daemons, so that partitions need no
 /// privileges. Each daemon advertises its proxy. The first frame of a connection names the daemon that has opened
-/// it.
+/// it. With TLS, that name is empty.
 public final class Network implements AutoCloseable {
 
     private static final int HEADER_BYTES = Framing.PREFACE_BYTES + Framing.LENGTH_BYTES;
+    private static final byte TLS_HANDSHAKE = 22;
 
     /// Separates pairs of daemons. New connections between them fail.
     public static final class Partition {
@@ -97,9 +98,11 @@ public final class Network implements AutoCloseable {
             accepted.setTcpNoDelay(true);
             dialled.setTcpNoDelay(true);
             byte[] header = read(accepted.getInputStream(), HEADER_BYTES);
-            byte[] frame =
-                    read(accepted.getInputStream(), ByteBuffer.wrap(header).getInt(Framing.PREFACE_BYTES));
-            Link link = new Link(sender(frame), daemon, accepted, dialled);
+            boolean isTls = header[0] == TLS_HANDSHAKE;
+            byte[] frame = read(
+                    accepted.getInputStream(),
+                    isTls ? 0 : ByteBuffer.wrap(header).getInt(Framing.PREFACE_BYTES));
+            Link link = new Link(isTls ? "" : sender(frame), daemon, accepted, dialled);
             if (admit(link)) {
                 Thread.ofVirtual().start(() -> forward(link, dialled, accepted));
                 dialled.getOutputStream().write(header);

@@ -1,0 +1,154 @@
+package dev.rumor.clients;
+
+import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.node.TestTimeout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs a scenario for all languages at the same time, in three daemons that the scenarios of a class share.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // JUnit calls startDaemons first
+abstract class ClientScenarios {
+
+    AppHosts hosts;
+    DaemonProcess n1;
+    DaemonProcess n2;
+    DaemonProcess n3;
+
+    private final List<Driver> drivers = new CopyOnWriteArrayList<>();
+
+    /// The programs with the usual environment, by their host. Most scenarios take them over from the previous one,
+    /// because the start of a JVM costs more than a scenario.
+    private final Map<Driver, DaemonProcess> shared = new ConcurrentHashMap<>();
+
+    private int scenario;
+    private Phaser languages;
+    private volatile Runnable commonStep;
+
+    abstract String[] daemonOptions();
+
+    @BeforeAll
+    void startDaemons(@TempDir Path directory) throws IOException {
+        Language.selected().forEach(Language::command); // skips the class if a program is missing
+        hosts = new AppHosts(directory, 3, daemonOptions());
+        n1 = hosts.host(1);
+        n2 = hosts.host(2);
+        n3 = hosts.host(3);
+        hosts.start();
+    }
+
+    @AfterEach
+    void endScenario() {
+        hosts.repair();
+        for (Driver each : drivers) {
+            if (!shared.containsKey(each) || !each.endScenario()) {
+                shared.remove(each);
+                each.close();
+            }
+        }
+        drivers.clear();
+        scenario++;
+    }
+
+    @AfterAll
+    void stopDaemons() {
+        drivers.forEach(Driver::close);
+        shared.keySet().forEach(Driver::close);
+        if (hosts != null) {
+            hosts.close();
+        }
+    }
+
+    /// All drivers of a language in one scenario have the same name, and so the same topics and keys.
+    Driver start(Language language, DaemonProcess host) {
+        Driver driver = shared.keySet().stream()
+                .filter(each -> each.language == language && shared.get(each) == host && !drivers.contains(each))
+                .findFirst()
+                .orElseGet(() -> new Driver(language, TestTimeout.LIMIT, hosts.environment(host), hosts.directory));
+        shared.put(driver, host);
+        return use(driver);
+    }
+
+    Driver start(Language language, Map<String, String> environment, Duration timeout) {
+        return use(new Driver(language, timeout, environment, hosts.directory));
+    }
+
+    private Driver use(Driver driver) {
+        driver.beginScenario(scenario);
+        drivers.add(driver);
+        return driver;
+    }
+
+    /// A failure of one language does not stop the others.
+    void inEachLanguage(Consumer<Language> steps) {
+        List<Language> selected = Language.selected();
+        languages = new Phaser(selected.size());
+        List<Throwable> failures = new CopyOnWriteArrayList<>();
+        CompletableFuture<?>[] runs = selected.stream()
+                .map(each -> CompletableFuture.runAsync(
+                        () -> run(each, steps, failures), Thread.ofPlatform().daemon()::start))
+                .toArray(CompletableFuture[]::new);
+        try {
+            CompletableFuture.allOf(runs).get();
+        } catch (InterruptedException | ExecutionException e) {
+            failures.add(e);
+        }
+        if (!failures.isEmpty()) {
+            shared.keySet().removeAll(drivers); // they can hang
+            AssertionError all = new AssertionError(failures.getFirst().getMessage(), failures.getFirst());
+            failures.stream().skip(1).forEach(all::addSuppressed);
+            throw all;
+        }
+    }
+
+    private void run(Language language, Consumer<Language> steps, List<Throwable> failures) {
+        try {
+            steps.accept(language);
+        } catch (RuntimeException | AssertionError e) {
+            List<String> logs = drivers.stream()
+                    .filter(each -> each.language == language)
+                    .map(Driver::log)
+                    .toList();
+            failures.add(new AssertionError(language + ": " + e + "\n" + String.join("\n", logs), e));
+        } finally {
+            languages.arriveAndDeregister();
+        }
+    }
+
+    /// Waits until all languages have come to this step, which then runs once.
+    void together(Runnable step) {
+        commonStep = step;
+        languages.arriveAndAwaitAdvance();
+        try {
+            synchronized (this) {
+                Runnable pending = commonStep;
+                commonStep = () -> {};
+                pending.run();
+            }
+        } finally {
+            languages.arriveAndAwaitAdvance();
+        }
+    }
+
+    /// The consumers and watches of the driver's name on a host.
+    static List<ConsumerStatus> consumers(DaemonProcess host, Driver driver) {
+        return AppHosts.call(host, client -> client.consumers("")).stream()
+                .filter(each -> each.name().contains(driver.name))
+                .toList();
+    }
+}
