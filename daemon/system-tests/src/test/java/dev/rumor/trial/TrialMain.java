@@ -3,6 +3,7 @@ package dev.rumor.trial;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.broadcasts.BroadcastTrial;
 import dev.rumor.trial.consul.ConsulTrial;
+import dev.rumor.trial.consumers.ClientRateTrial;
 import dev.rumor.trial.consumers.ConsumerRateTrial;
 import dev.rumor.trial.consumers.HandledWaitTrial;
 import dev.rumor.trial.consumers.IdleConsumersTrial;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Spec;
             BroadcastTrial.class,
             ConsulTrial.class,
             ConsumerRateTrial.class,
+            ClientRateTrial.class,
             HandledWaitTrial.class,
             IdleConsumersTrial.class,
             FleetTrial.class,

@@ -2,6 +2,7 @@ package dev.rumor.trial.consumers;
 
 import dev.rumor.bench.MedianAndRange;
 import dev.rumor.bench.Processes;
+import dev.rumor.trial.JetStreamCluster;
 import dev.rumor.trial.MachineDescription;
 import dev.rumor.trial.ScratchDirectory;
 import dev.rumor.trial.consul.Rounds;
@@ -90,17 +91,17 @@ public final class ConsumerRateTrial implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--records, --rounds and --nats-batch must be at least 1, and --warm-up 0");
         }
-        if (payloadBytes < Integer.BYTES) {
-            throw new ParameterException(spec.commandLine(), "--payload must be at least 4, not " + payloadBytes);
+        if (payloadBytes < NumberedRecords.INDEX_BYTES) {
+            throw new ParameterException(spec.commandLine(), "--payload must be at least 8, not " + payloadBytes);
         }
     }
 
     private void start(Processes processes, List<Servers> all) throws Exception {
         out().println(MachineDescription.of(processes.directory()));
-        all.add(new RumorServers(processes));
+        all.add(new RumorServers(processes, Map.of()));
         out().println("Rumor: three daemons on disk, with TLS and a token");
         if (measuresNats) {
-            JetStreamServers nats = new JetStreamServers(processes, natsServer, natsBatch);
+            JetStreamServers nats = new JetStreamServers(processes, natsServer, natsBatch, JetStreamCluster.REPLICAS);
             all.add(nats);
             out().printf("NATS %s: three replicas on disk, without TLS, pulls of %,d%n", nats.version(), natsBatch);
         }

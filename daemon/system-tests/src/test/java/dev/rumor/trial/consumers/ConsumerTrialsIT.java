@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.deploy.Checkout;
+import dev.rumor.deploy.ExternalTool;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
@@ -34,6 +35,15 @@ class ConsumerTrialsIT {
                         "--rumor=" + Checkout.ROOT.resolve("rumor")))
                 .containsPattern("backlog, consumer / reader: \\d")
                 .containsPattern("live, consumer / reader: \\d");
+    }
+
+    @Test
+    void eachClientGetsAllRecordsInOrder() throws Exception {
+        Stream.of("python3", "node").forEach(ExternalTool::required);
+        assertThat(run(new ClientRateTrial(), "--records 1200 --rounds 2 --warm-up 0"))
+                .containsPattern("Python, Rumor: \\d")
+                .containsPattern("Node.js, Rumor: \\d")
+                .containsPattern("Java, Rumor: \\d");
     }
 
     @Test

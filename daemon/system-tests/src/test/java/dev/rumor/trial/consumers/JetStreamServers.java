@@ -1,6 +1,5 @@
 package dev.rumor.trial.consumers;
 
-import static dev.rumor.trial.JetStreamCluster.REPLICAS;
 import static dev.rumor.trial.JetStreamCluster.STREAM;
 import static dev.rumor.trial.JetStreamCluster.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import io.nats.client.ConsumeOptions;
 import io.nats.client.ConsumerContext;
 import io.nats.client.IterableConsumer;
 import io.nats.client.JetStream;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.Message;
 import io.nats.client.Nats;
@@ -31,16 +31,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/// Three servers of NATS JetStream, without TLS. The stream and each durable consumer have three replicas in files.
+/// Three servers of NATS JetStream, without TLS. The stream has three replicas in files.
 /// The clients use the leader of the stream or consumer, which saves NATS one hop.
 final class JetStreamServers implements Servers {
+
+    private interface Consuming {
+        void run(Connection leader, String name, NumberedRecords records) throws Exception;
+    }
 
     /// Stays below the number of outgoing messages that the client can queue.
     private static final int MAX_UNCONFIRMED = 4_000;
 
     private final int batch;
+    private final int consumerReplicas;
 
     /// By the name of the server.
     private final Map<String, Connection> connections = new HashMap<>();
@@ -49,8 +55,11 @@ final class JetStreamServers implements Servers {
     private int consumers;
 
     /// @param batch the number of records that a consumer pulls at once
-    JetStreamServers(Processes processes, Path program, int batch) throws IOException, InterruptedException {
+    /// @param consumerReplicas 1 or 3
+    JetStreamServers(Processes processes, Path program, int batch, int consumerReplicas)
+            throws IOException, InterruptedException {
         this.batch = batch;
+        this.consumerReplicas = consumerReplicas;
         JetStreamCluster cluster = JetStreamCluster.start(processes, program, false);
         for (Map.Entry<String, String> each : cluster.urls().entrySet()) {
             connections.put(each.getKey(), Nats.connect(each.getValue()));
@@ -69,8 +78,8 @@ final class JetStreamServers implements Servers {
     @Override
     public Map<String, Reader> readers() {
         Map<String, Reader> all = new LinkedHashMap<>();
-        all.put("NATS AckExplicit", isFromStart -> prepare(AckPolicy.Explicit, isFromStart));
-        all.put("NATS AckAll", isFromStart -> prepare(AckPolicy.All, isFromStart));
+        all.put("NATS AckExplicit", reader(AckPolicy.Explicit));
+        all.put("NATS AckAll", reader(AckPolicy.All));
         return all;
     }
 
@@ -88,34 +97,62 @@ final class JetStreamServers implements Servers {
         unconfirmed.forEach(CompletableFuture::join);
     }
 
-    private Reading prepare(AckPolicy policy, boolean isFromStart) throws Exception {
+    Reader reader(AckPolicy policy) {
+        return isFromStart -> prepare(
+                policy,
+                isFromStart,
+                false,
+                (leader, name, records) ->
+                        consume(leader.getConsumerContext(STREAM, name), recordsPerAck(policy), records));
+    }
+
+    Reader reader(AckPolicy policy, boolean isPush, ConsumingProgram program) {
+        return isFromStart -> prepare(
+                policy,
+                isFromStart,
+                isPush,
+                (leader, name, records) -> program.consume(
+                        leader.getConnectedUrl(), STREAM, name, records.count(), batch, recordsPerAck(policy)));
+    }
+
+    private int recordsPerAck(AckPolicy policy) {
+        return policy == AckPolicy.All ? batch : 1;
+    }
+
+    private Reading prepare(AckPolicy policy, boolean isFromStart, boolean isPush, Consuming consuming)
+            throws Exception {
         String name = "consumer" + ++consumers;
-        ConsumerContext created = any().getStreamContext(STREAM)
-                .createOrUpdateConsumer(ConsumerConfiguration.builder()
+        JetStreamManagement admin = any().jetStreamManagement();
+        admin.addOrUpdateConsumer(
+                STREAM,
+                ConsumerConfiguration.builder()
                         .durable(name)
-                        .numReplicas(REPLICAS)
+                        .numReplicas(consumerReplicas)
                         .deliverPolicy(isFromStart ? DeliverPolicy.All : DeliverPolicy.New)
+                        .deliverSubject(isPush ? name : null)
                         .ackPolicy(policy)
                         .ackWait(TestTimeout.LIMIT)
                         .maxAckPending(4L * batch)
                         .build());
+        Callable<ConsumerInfo> info = () -> admin.getConsumerInfo(STREAM, name);
         ClusterInfo cluster = await(name)
                 .ignoreExceptions()
-                .until(() -> created.getConsumerInfo().getClusterInfo(), JetStreamCluster::isReplicated);
-        ConsumerContext consumer = connections.get(cluster.getLeader()).getConsumerContext(STREAM, name);
+                .until(
+                        () -> info.call().getClusterInfo(),
+                        each -> connections.containsKey(each.getLeader())
+                                && (consumerReplicas == 1 || JetStreamCluster.isReplicated(each)));
         return new Reading() {
             @Override
             public void read(NumberedRecords records) throws Exception {
-                consume(consumer, policy == AckPolicy.All ? batch : 1, records);
+                consuming.run(Objects.requireNonNull(connections.get(cluster.getLeader())), name, records);
             }
 
             @Override
             public void finish() throws Exception {
-                await(name).until(consumer::getConsumerInfo, info -> info.getNumAckPending() == 0);
-                assertThat(consumer.getConsumerInfo())
+                assertThat(await(name).until(info, each -> each.getNumAckPending() == 0))
                         .extracting(ConsumerInfo::getNumPending)
                         .isEqualTo(0L);
-                any().jetStreamManagement().deleteConsumer(STREAM, name);
+                admin.deleteConsumer(STREAM, name);
             }
         };
     }

@@ -1,16 +1,24 @@
 package dev.rumor.trial.consumers;
 
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
-/// The records of one round. Each payload begins with its index, so that a reader can check the order.
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/// The records of one round. Each payload begins with its index in hexadecimal, so that a reader can check the order.
+/// It is text, because JSON would enlarge other bytes.
 record NumberedRecords(int count, int payloadBytes) {
 
+    static final int INDEX_BYTES = 8;
+
     byte[] payload(int index) {
-        return ByteBuffer.allocate(payloadBytes).putInt(index).array();
+        byte[] payload = Arrays.copyOf(HexFormat.of().toHexDigits(index).getBytes(US_ASCII), payloadBytes);
+        Arrays.fill(payload, INDEX_BYTES, payloadBytes, (byte) 'x');
+        return payload;
     }
 
     void check(int index, byte[] payload) {
-        int found = ByteBuffer.wrap(payload).getInt();
+        int found = HexFormat.fromHexDigits(new String(payload, 0, INDEX_BYTES, US_ASCII));
         if (found != index || payload.length != payloadBytes) {
             throw new IllegalStateException("expected record %d of %d bytes, but got record %d of %d bytes"
                     .formatted(index, payloadBytes, found, payload.length));
