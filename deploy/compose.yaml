@@ -77,6 +77,7 @@ services:
     environment:
       <<: *credentials
       RUMOR_HTTP_HOSTS: rumor
+      RUMOR_HTTPS_AUTHORITY: "true"
     depends_on:
       init-admin:
         condition: service_completed_successfully
@@ -145,6 +146,7 @@ services:
     environment:
       <<: *credentials
       RUMOR_HTTP_HOSTS: agent.rumor
+      RUMOR_HTTPS_AUTHORITY: "true"
     # With --transient, the cluster does not wait for this member after you have stopped it.
     command: >-
       daemon --seeds rumor:7400 --transient --consul-http 0.0.0.0:8500 --dns 0.0.0.0:53

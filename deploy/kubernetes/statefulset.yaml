@@ -55,6 +55,7 @@ spec:
             - --advertise
             - $(POD_NAME).rumor:7400
             # The names that other pods use, and can verify with the output of `rumor authority`.
+            - --https-authority
             - --http-hosts
             - >-
               rumor,

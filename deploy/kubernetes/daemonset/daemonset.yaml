@@ -43,6 +43,7 @@ spec:
             - --access-file
             - /credentials/access
             # The names that other pods use, and can verify with the output of `rumor authority`.
+            - --https-authority
             - --http-hosts
             - >-
               rumor,

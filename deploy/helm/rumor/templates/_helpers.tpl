@@ -36,6 +36,7 @@ labels:
   {{- $_ := set $all "check-networks" "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16" -}}
   {{- $fixed = concat $fixed (list "consul-http" "dns") -}}
 {{- end -}}
+{{- $_ := set $all "https-authority" true -}}
 {{- /* The authority certifies only these names, so the list also needs those without a dot. */ -}}
 {{- $hosts := list (get .Values.settings "http-hosts" | join ",") $name (print $name "-client") -}}
 {{- $services := list (print $name "-client") -}}

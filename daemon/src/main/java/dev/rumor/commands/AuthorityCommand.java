@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Print the certificate with which HTTPS clients verify all daemons.",
             "",
-            "It is valid for the names in --http-hosts, except those in the https.crt of a daemon. It does not "
-                    + "contain the secret.",
+            "For a daemon with --https-authority, it is valid for the names in --http-hosts, except those in its "
+                    + "https.crt. It does not contain the secret.",
             "",
             "  rumor authority --secret-file cluster.secret > ca.crt",
             ""

@@ -84,6 +84,16 @@ class AuthorityCommandTest {
         }
     }
 
+    /// A client of an earlier release can trust this file under any name.
+    @Test
+    void withoutTheOptionEachNameGetsHttpsCrt() throws Exception {
+        try (DaemonNode node = start("n1", "rumor", false)) {
+            assertRefused(node, authority, "rumor");
+            assertThatThrownBy(() -> connect(node, directory.resolve("n1/https.crt"), "rumor"))
+                    .hasMessageContaining("matching rumor");
+        }
+    }
+
     @Test
     void clientsCanVerifyAfterEachStepOfAReplacementOfTheSecret() throws Exception {
         Path first = Files.copy(authority, directory.resolve("first.crt"));
@@ -122,6 +132,10 @@ class AuthorityCommandTest {
     }
 
     private DaemonNode start(String name, String hosts) throws IOException {
+        return start(name, hosts, true);
+    }
+
+    private DaemonNode start(String name, String hosts, boolean usesAuthority) throws IOException {
         Map<String, String> settings = Map.of(
                 "name",
                 name,
@@ -133,6 +147,8 @@ class AuthorityCommandTest {
                 "127.0.0.1:0",
                 "http-hosts",
                 hosts,
+                "https-authority",
+                String.valueOf(usesAuthority),
                 "secret-file",
                 secret.toString());
         return DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);

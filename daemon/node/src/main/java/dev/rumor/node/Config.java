@@ -123,7 +123,9 @@ public final class Config {
                 find(NodeSettings.ACCESS_FILE),
                 dataDir(),
                 hosts,
-                find(HttpHosts.SETTING).orElse(List.of()));
+                find(HttpHosts.SETTING)
+                        .filter(_ -> find(HttpHosts.AUTHORITY).orElse(false))
+                        .orElse(List.of()));
     }
 
     private static long retainHard(ConfigSources sources) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// A setting of the HTTP interface that the node also reads, because it creates the certificate for these names.
+/// The settings of the HTTP interface that the node also reads, because it creates the certificate for these names.
 @NullMarked
 public final class HttpHosts {
 
@@ -18,9 +18,14 @@ public final class HttpHosts {
                     text -> Setting.split(text).map(HttpHosts::parseHostName).toList(),
                     "More host names that HTTP requests may use. IP addresses, names without a dot, and the hosts of "
                             + "--http, --listen and --advertise are always allowed. All other names are refused, to "
-                            + "protect the node from malicious web pages (DNS rebinding). With a secret, clients can "
-                            + "verify these names with the certificate from 'rumor authority'.")
+                            + "protect the node from malicious web pages (DNS rebinding).")
             .withDefault("");
+
+    /// Off by default, because a client can trust `https.crt` under one of these names without checking the name.
+    public static final Setting<Boolean> AUTHORITY = Setting.flag(
+            "https-authority",
+            "With a secret, let clients verify the names in --http-hosts with the certificate from 'rumor authority',"
+                    + " instead of the https.crt of this node.");
 
     private HttpHosts() {}
 

@@ -25,6 +25,8 @@ public final class HttpSettings {
 
     public static final Setting<List<String>> HOSTS = GROUP.add(HttpHosts.SETTING);
 
+    public static final Setting<Boolean> AUTHORITY = GROUP.add(HttpHosts.AUTHORITY);
+
     public static final Setting<Integer> MAX_CONNECTIONS = GROUP.add(Setting.number(
                     "http-max-connections",
                     8,

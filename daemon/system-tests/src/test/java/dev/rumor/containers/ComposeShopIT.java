@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("compose")
 class ComposeShopIT {
 
-    static final String HANDLED = "handled on 3 of 3 hosts";
+    static final String HANDLED = "handled on 3 of 3 hosts (12 processes)";
 
     private static final String APPLICATION = """
         python3 -c 'import rumor
@@ -39,7 +39,7 @@ class ComposeShopIT {
             compose.type(shop.get(0));
             assertPages(compose, "on");
             assertThat(compose.type(shop.get(1))).contains(HANDLED);
-            assertThat(compose.type(shop.get(2))).endsWith(HANDLED + " (12 processes)");
+            assertThat(compose.type(shop.get(2))).endsWith(HANDLED);
             assertPages(compose, "off");
             assertFourWorkersEach(compose.type(shop.get(3)));
 

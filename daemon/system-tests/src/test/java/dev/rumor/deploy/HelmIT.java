@@ -130,7 +130,14 @@ class HelmIT {
             List<HasMetadata> objects = render(values);
             assertThat(objects).hasSize(3);
             assertThat(settings(objects, "n0"))
-                    .containsOnlyKeys("access-file", "secret-file", "http-hosts", "name", "seeds", "transient");
+                    .containsOnlyKeys(
+                            "access-file",
+                            "secret-file",
+                            "http-hosts",
+                            "https-authority",
+                            "name",
+                            "seeds",
+                            "transient");
             assertThat(HelmChart.service(objects, "rumor-client").getPorts())
                     .extracting(ServicePort::getPort)
                     .containsExactly(7400, 7500);

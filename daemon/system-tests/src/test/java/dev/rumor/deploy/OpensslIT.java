@@ -147,6 +147,7 @@ class OpensslIT {
         settings.put("listen", "127.0.0.1:" + ports.get(0));
         settings.put("http", "127.0.0.1:" + ports.get(1));
         settings.put("http-hosts", "rumor");
+        settings.put("https-authority", "true");
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 

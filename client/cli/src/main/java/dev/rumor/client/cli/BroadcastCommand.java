@@ -53,9 +53,9 @@ public final class BroadcastCommand implements Callable<Integer> {
         "With --wait handled, the command waits until each consumer of the topic has handled the record. It lists the "
                 + "other consumers and the replies, and exits with code 4 unless a consumer exists and all have "
                 + "handled the record. With --json, the keys are id, handled, hosts, handled_hosts, processes and "
-                + "consumers (objects with host, name, state, description and reply). An id that cannot come next in the "
-                + "output is printed on standard error; 'rumor status ID --wait handled' continues its wait. All "
-                + "lines are sent at once, and the time of each begins when the previous one has its result.",
+                + "consumers (objects with host, name, state, description and reply). An id that cannot come next "
+                + "in the output is printed on standard error; 'rumor status ID --wait handled' continues its wait. "
+                + "All lines are sent at once, and the time of each begins when the previous one has its result.",
         ""
     };
 
