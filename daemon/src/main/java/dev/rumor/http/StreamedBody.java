@@ -60,6 +60,15 @@ public interface StreamedBody {
             return new Piece(0, () -> text);
         }
 
+        /// JSON allows these characters in a string, but readers of lines, as in Python, end a line at them.
+        ///
+        /// @param text has them only in JSON strings
+        public static String escapeLineBreaks(String text) {
+            return text.replace("\u0085", "\\u0085")
+                    .replace("\u2028", "\\u2028")
+                    .replace("\u2029", "\\u2029");
+        }
+
         boolean isSlow() {
             return dataBytes > Worker.MAX_LOOP_BYTES && encoded == null;
         }
@@ -67,7 +76,7 @@ public interface StreamedBody {
         byte[] bytes() {
             byte[] bytes = encoded;
             if (bytes == null) {
-                bytes = encoder.get().getBytes(UTF_8);
+                bytes = escapeLineBreaks(encoder.get()).getBytes(UTF_8);
                 encoded = bytes;
             }
             return bytes;

@@ -72,17 +72,12 @@ public final class JsonObject {
         int start = 0;
         for (int k = 0; k < text.length(); k++) {
             char each = text.charAt(k);
-            if (each < ' ' || each == '"' || each == '\\' || isUnicodeLineBreak(each)) {
+            if (each < ' ' || each == '"' || each == '\\') {
                 json.append(text.substring(start, k)).append('\\').append(escape(each));
                 start = k + 1;
             }
         }
         json.append(text.substring(start)).append('"');
-    }
-
-    /// JSON allows these characters in a string, but readers of JSON lines, as in Python, end a line at them.
-    private static boolean isUnicodeLineBreak(char character) {
-        return character == 0x85 || character == 0x2028 || character == 0x2029;
     }
 
     /// All releases write backspace and form feed as numbers.

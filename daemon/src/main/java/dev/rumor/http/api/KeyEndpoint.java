@@ -15,6 +15,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.StreamedBody.Piece;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ final class KeyEndpoint {
                 () -> ApiResponse.ok(
                         ApiResponse.JSON_LINES,
                         writes.stream()
-                                .map(write -> JsonFormat.value(write) + "\n")
+                                .map(write -> Piece.escapeLineBreaks(JsonFormat.value(write) + "\n"))
                                 .collect(Collectors.joining())));
     }
 
