@@ -7,6 +7,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { Rumor } from 'rumor-client';
 
+const HOST = process.env.SHOP_HOST || '127.0.0.1';
 const PAGES = process.env.SHOP_PAGES || join(import.meta.dirname, 'pages');
 
 /** @type {Map<string, { page?: string }>} */
@@ -31,7 +32,7 @@ function check(values) {
 
 if (cluster.isPrimary) {
   // The primary chooses the port, so that it stays the same even if all workers end at once.
-  const probe = createServer().listen(Number(process.env.PORT ?? 8000));
+  const probe = createServer().listen(Number(process.env.PORT ?? 8000), HOST);
   await once(probe, 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
   await once(probe.close(), 'close');
@@ -56,5 +57,5 @@ if (cluster.isPrimary) {
       console.error(error);
       response.writeHead(500).end();
     }
-  }).listen(Number(process.env.PORT));
+  }).listen(Number(process.env.PORT), HOST);
 }
