@@ -16,7 +16,9 @@ export class Settings {
   /** @param {import('./types.js').Options} options */
   constructor({ url, tokenFile, caFile }) {
     url ||= variable('RUMOR_URL');
-    this.urls = url ? [parseUrl(url)] : (variable('RUMOR_NODE') || '127.0.0.1').split(',').map(parseNode);
+    const nodes = variable('RUMOR_NODE');
+    this.urls = url ? [parseUrl(url)] : (nodes ? nodes.split(',') : localNodes()).map(parseNode);
+    this.namesSeveral = !url && nodes.includes(',');
     this.tokenFile = tokenFile || variable('RUMOR_TOKEN_FILE');
     const files = ['CERT', 'KEY', 'CA'].map(each => (tokenFile ? '' : variable(`RUMOR_CLIENT_${each}`)));
     if (files.some(Boolean) && (this.tokenFile || !files.every(Boolean))) {
@@ -63,6 +65,24 @@ export function readBearer(file) {
   const bearer = read(file, 'token').match(/^[\uFEFF \t]*bearer[ \t]+([\w-]+)(?!\S)/m)?.[1];
   if (bearer) return bearer;
   throw new RumorError(`the token file ${file} has no valid line 'bearer'; copy the whole file`, 'denied');
+}
+
+/** A daemon with a secret often listens on another address than loopback. Its token names that address. */
+function localNodes() {
+  const meant = [...localTokens().values()]
+    .flatMap(file => /^node (\S+:\d+)$/m.exec(readIfAllowed(file))?.[1] ?? [])
+    .filter(node => node.endsWith(':7400') || variable('RUMOR_DATA_DIR'));
+  const node = new Set(meant).size === 1 ? meant[0] : '127.0.0.1:7400';
+  return [...new Set([node.replace(/.*:/, '127.0.0.1:'), node])];
+}
+
+/** @param {string} file */
+function readIfAllowed(file) {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 /** Returns the tokens in the data directories of this host, by the fingerprints of the certificates of their daemons. */

@@ -34,11 +34,16 @@ export class Stream {
   #session;
   /** @type {string | undefined} */
   #process;
+  /**
+   * The daemon takes a closed connection for the end of the process. So it stays open until it has a successor.
+   * @type {Connection | undefined}
+   */
+  #accepted;
   #running = Promise.resolve();
 
   /** @param {Context} context @param {Reader} reader */
   constructor(context, reader) {
-    if (context.http.ifOpen().settings.urls.length > 1) {
+    if (context.http.ifOpen().settings.namesSeveral) {
       throw new TypeError(`${reader.label} belongs to one daemon, so RUMOR_NODE must name only one`);
     }
     this.context = context;
@@ -99,12 +104,12 @@ export class Stream {
   async #run() {
     for (let pause = 0; !this.#isClosed;) {
       const error = await this.#follow().catch(cause => asRumorError(cause, 'the stream has failed', 'unreachable'));
-      // The daemon keeps a process for 2 s after its connection, so the pauses are shorter.
       pause = pause && !this.isCurrent ? Math.min(1000, 2 * pause) : 100;
       this.isCurrent = false;
       if (!this.#isClosed) this.report(error);
       await setTimeout(pause * (1 - Math.random() / 2), undefined, { signal: this.#closed.signal }).catch(() => {});
     }
+    this.#accepted?.socket.destroy();
     this.context.streams.delete(this);
   }
 
@@ -116,11 +121,13 @@ export class Stream {
     let acks;
     try {
       const response = await connection.limit(timeout, this.reader.open(connection, this.#process));
+      this.#accepted?.socket.destroy();
+      this.#accepted = connection;
       const process = (this.#process = response.headers['rumor-process']?.toString());
       acks = new Acks((body, failure) => this.reader.acknowledge(body, failure, process), !!this.reader.onlyNewestAck);
       acks.accepted(sent, response);
       this.#session = { connection, acks, isHandling: false, isOver: false };
-      await this.#read(batches(connection, response, timeout), this.#session);
+      await this.#read(batches(response, timeout), this.#session);
       return acks.error ?? new RumorError('the daemon has ended the stream', 'unreachable');
     } catch (error) {
       return connection.failure(error, 'unreachable');
@@ -128,7 +135,7 @@ export class Stream {
       if (this.#session) this.#session.isOver = true;
       await acks?.end();
       this.#session = undefined;
-      connection.socket.destroy();
+      if (connection !== this.#accepted) connection.socket.destroy();
     }
   }
 
@@ -177,15 +184,25 @@ export class Handle {
 
 /**
  * Returns the complete lines of each read, of JSON lines or of an event stream. Other lines become {}.
- * @param {Connection} connection @param {IncomingMessage} response @param {number} timeout
+ * @param {IncomingMessage} response @param {number} timeout
  */
-async function* batches(connection, response, timeout) {
+async function* batches(response, timeout) {
   const chunks = response.setEncoding('utf8')[Symbol.asyncIterator]();
-  for (let rest = '', chunk; !(chunk = await connection.limit(timeout, chunks.next())).done;) {
+  for (let rest = '', chunk; !(chunk = await within(timeout, chunks.next())).done;) {
     const lines = `${rest}${chunk.value}`.split('\n');
     rest = lines.pop() ?? '';
     yield lines.map(line => (/^(data: )?\{/.test(line) ? JSON.parse(line.slice(line.indexOf('{'))) : {}));
   }
+}
+
+/** Unlike `Connection.limit`, it leaves the socket open. @template T @param {number} timeout @param {Promise<T>} step */
+function within(timeout, step) {
+  /** @type {Promise<T>} */
+  const limited = new Promise((resolve, reject) => {
+    const timer = globalThis.setTimeout(() => reject(new Error(`no answer within ${timeout} ms`)), timeout);
+    void step.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+  return limited;
 }
 
 /** The daemon keeps 200 characters of a reason. @param {unknown} error */

@@ -185,6 +185,23 @@ test('a refused acknowledgement does not hide a takeover', async () => {
   assert.deepEqual(daemon.streams, []);
 });
 
+test('keeps its connection open until it has another', async () => {
+  writeFileSync(tokenFile, 'bearer valid\n');
+  /** @type {string[]} */
+  const warnings = [];
+  rumor = new Rumor({ url: daemon.url, tokenFile, timeout: 60_000, logger: { warn: text => warnings.push(text) } });
+  await rumor.consume('news', String, options);
+  const stream = await daemon.nextStream();
+  rmSync(tokenFile);
+  stream.send(record());
+  await until(() => (stream.send(''), warnings.length));
+  await setTimeout(200);
+  assert.ok(stream.isOpen());
+  writeFileSync(tokenFile, 'bearer valid\n');
+  await until(() => !stream.isOpen());
+  assert.equal(daemon.streams.length, 1);
+});
+
 test('a watch changes at once, and keeps its values after a refusal', async () => {
   /** @type {unknown[]} */
   const seen = [];

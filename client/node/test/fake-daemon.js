@@ -24,7 +24,7 @@ export class FakeDaemon {
   acks = [];
   /** @type {unknown[]} */
   firstLines = [''];
-  /** @type {{ send(...lines: unknown[]): void, end(): void }[]} */
+  /** @type {{ send(...lines: unknown[]): void, end(): void, isOpen(): boolean }[]} */
   streams = [];
   consumer = 'created';
   streamDelay = 0;
@@ -41,7 +41,7 @@ export class FakeDaemon {
       /** @param {unknown[]} lines */
       const send = (...lines) => response.write(lines.map(line => `${line && JSON.stringify(line)}\n`).join(''));
       send(...this.firstLines);
-      return this.streams.push({ send, end: () => response.end() });
+      return this.streams.push({ send, end: () => response.end(), isOpen: () => !response.destroyed });
     }
     const [status, answer] = this.answers.shift() ?? [200, { id: 'n1~a/1' }];
     if (!status) return response.destroy();

@@ -25,7 +25,8 @@ class Address(NamedTuple):
 class Settings:
     def __init__(self, url: str | None, token_file: File | None, ca_file: File | None) -> None:
         url = url or _variable("RUMOR_URL")
-        nodes = (_variable("RUMOR_NODE") or "127.0.0.1").split(",")
+        nodes = _variable("RUMOR_NODE").split(",") if _variable("RUMOR_NODE") else _local_nodes()
+        self.names_several = not url and "," in _variable("RUMOR_NODE")
         self.addresses = [_parse_url(url)] if url else [_parse_node(each.strip()) for each in nodes]
         self.token_file = token_file or _variable("RUMOR_TOKEN_FILE")
         files = [] if token_file else [_variable(f"RUMOR_CLIENT_{each}") for each in ("CERT", "KEY", "CA")]
@@ -86,6 +87,17 @@ def read_bearer(file: File) -> str:
     if not match:
         raise RumorError(f"the token file {file} has no valid line 'bearer'; copy the whole file", "denied")
     return match[1]
+
+
+def _local_nodes() -> list[str]:
+    """A daemon with a secret often listens on another address than loopback. Its token names that address."""
+    found = set()
+    for token in local_tokens().values():
+        with suppress(OSError):
+            found.update(re.findall(r"(?m)^node (\S+):(\d+)$", token.read_text(errors="replace")))
+    meant = [(host, port) for host, port in found if port == "7400" or _variable("RUMOR_DATA_DIR")]
+    host, port = meant[0] if len(meant) == 1 else ("127.0.0.1", "7400")
+    return [f"{each}:{port}" for each in dict.fromkeys(("127.0.0.1", host))]
 
 
 def local_tokens() -> dict[bytes, Path]:

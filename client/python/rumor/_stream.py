@@ -30,7 +30,7 @@ class Stream(ABC):
     _only_newest_ack = False
 
     def __init__(self, http: Http, label: str, loop: asyncio.AbstractEventLoop | None, is_durable: bool) -> None:
-        if len(http.settings.addresses) > 1:
+        if http.settings.names_several:
             raise ValueError(f"{label} belongs to one daemon, so RUMOR_NODE must name only one")
         self._http, self._label, self._loop = http.if_open(), label, loop
         # The event loop of the parent does not run in a child.
@@ -40,6 +40,8 @@ class Stream(ABC):
     def _reset(self, is_child: bool) -> None:
         self._process: str | None = None
         self._acks: Acks | None = None
+        # The daemon takes a closed connection for the end of the process. So it stays open until it has a successor.
+        self._accepted: Connection | None = None
         self._error: RumorError | None = None
         self._is_current = False
         self._has_inherited_data = is_child
@@ -107,15 +109,24 @@ class Stream(ABC):
         pause = 0.0
         while not self._closed.wait(pause * random.uniform(0.5, 1)):
             try:
-                with closing(self._http.connect()) as connection:
+                connection = self._http.connect()
+                try:
                     self._follow(connection)
+                finally:
+                    if connection is not self._accepted:
+                        connection.close()
             except BaseException as cause:
-                # The daemon keeps a process for 2 s after its connection, so the pauses are shorter.
                 pause = min(1, 2 * pause) if pause and not self._is_current else 0.1
                 self._is_current = False
                 if not self._closed.is_set():
                     self._report(cause if isinstance(cause, RumorError) else RumorError(repr(cause), "unreachable"))
+        self._keep(None)
         _running.pop(id(self), None)
+
+    def _keep(self, connection: Connection | None) -> None:
+        if self._accepted:
+            self._accepted.close()
+        self._accepted = connection
 
     def _report(self, error: RumorError, cause: BaseException | None = None) -> None:
         if str(error) != str(self._error):
@@ -127,7 +138,12 @@ class Stream(ABC):
         with connection.errors("unreachable"):
             response = self._open(connection, max(self._http.timeout, MIN_READ_SECONDS))
             self._process = response.getheader("Rumor-Process")
-            acks = Acks(self._acknowledge, connection.interrupt, self._only_newest_ack)
+            self._keep(connection)
+            acks = Acks(
+                self._acknowledge,
+                lambda: connection.interrupt() if self._closed.is_set() else None,
+                self._only_newest_ack,
+            )
             acks.accepted(sent, response)
             acks.thread.start()
             self._acks = acks

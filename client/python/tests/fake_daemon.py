@@ -2,6 +2,7 @@
 
 import json
 import queue
+import socket
 import threading
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -29,6 +30,7 @@ class FakeDaemon(ThreadingHTTPServer):
         # Each stream begins with `first_lines`, and then sends the lines of its queue. None ends it.
         self.first_lines: list[object] = [""]
         self.streams: queue.Queue[queue.Queue[object]] = queue.Queue()
+        self.sockets: list[socket.socket] = []
         self.consumer = "created"
         self.headers: dict[str, str] = {}
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
@@ -73,6 +75,7 @@ class Handler(BaseHTTPRequestHandler):
         lines: queue.Queue[object] = queue.Queue()
         for each in self.server.first_lines:
             lines.put(each)
+        self.server.sockets.append(self.connection)
         self.begin(200, {"Connection": "close", "Rumor-Process": process, "Rumor-Consumer": self.server.consumer})
         self.server.streams.put(lines)
         with suppress(OSError):

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import os
 import pickle
+import select
 import tempfile
 import threading
 import time
@@ -60,6 +61,13 @@ class SettingsTest(ClientTest):
         ]:
             with mock.patch.dict(os.environ, variables):
                 self.assertEqual([each.url for each in Settings(None, None, None).addresses], urls)
+
+    def test_finds_the_address_in_the_local_token(self) -> None:
+        self.token.write_text("name local\nnode 192.0.2.7:7403\n")
+        with mock.patch("rumor._settings.local_tokens", return_value={b"": self.token}):
+            settings = Settings(None, None, None)
+        self.assertEqual([each.url for each in settings.addresses], ["http://127.0.0.1:7503", "https://192.0.2.7:7503"])
+        self.assertFalse(settings.names_several)
 
     def test_refuses_bad_settings(self) -> None:
         self.assertRaisesRegex(ValueError, "no URL", Rumor, "localhost:7500")
@@ -175,6 +183,24 @@ class ConsumerTest(ClientTest):
         stream.put({"error": "taken over", "code": "condition_failed"})
         consumer._thread.join(PATIENCE)
         self.assertEqual((str(consumer.error), self.daemon.streams.qsize()), ("taken over", 0))
+
+    def test_keeps_its_connection_open_until_it_has_another(self) -> None:
+        self.token.write_text("bearer valid\n")
+        with Rumor(self.daemon.url, token_file=self.token, timeout=PATIENCE) as rumor:
+            consumer = rumor.consume("news", len, on_gap=list, name="c")
+            first, stream = self.daemon.sockets[0], self.daemon.next_stream()
+            self.token.unlink()
+            stream.put(record("1"))
+
+            def has_given_up() -> bool:
+                stream.put("")
+                return consumer._acks is None
+
+            until(has_given_up)
+            self.assertEqual(select.select([first], [], [], 0.2)[0], [])
+            self.token.write_text("bearer valid\n")
+            until(lambda: select.select([first], [], [], 0)[0])
+            self.assertEqual(len(self.daemon.sockets), 2)
 
     def test_a_child_is_a_new_process_and_gets_a_gap(self) -> None:
         cache = {"/prices": "old"}
