@@ -55,6 +55,10 @@ final class Connection implements AutoCloseable {
     private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
     private volatile boolean hasExchangedVersions;
+
+    /// Whether the daemon ends a temporary consumer or job soon after this connection.
+    private volatile boolean standsForProcess;
+
     private volatile boolean runsRelease02;
     private volatile boolean isBeforeRelease05;
     private volatile VersionsReply versions = VersionsReply.getDefaultInstance();
@@ -286,6 +290,7 @@ final class Connection implements AutoCloseable {
             close();
             throw VersionExchange.lacks("temporary consumers and jobs", address);
         }
+        standsForProcess = process.isTemporary() && process.place().isEmpty();
     }
 
     /// Known after the first reply. Closes the connection if the daemon does not know jobs.
@@ -314,11 +319,28 @@ final class Connection implements AutoCloseable {
         } catch (InvalidProtocolBufferException e) {
             throw protocolError("its frame is not a valid reply");
         } catch (SocketTimeoutException e) {
+            announceReconnect();
             throw RumorException.timedOut(ErrorCode.OUTCOME_UNKNOWN, address, limit);
         } catch (EOFException e) {
             throw RumorException.unreachable(ErrorCode.OUTCOME_UNKNOWN, address + " closed the connection", e);
         } catch (IOException e) {
             throw connectionLost(e);
+        }
+    }
+
+    /// A daemon that has only paused would otherwise take the end of the connection for the end of the process.
+    /// This does not wait behind a blocked write.
+    private void announceReconnect() {
+        if (standsForProcess && sendLock.tryLock()) {
+            try {
+                ClientRequest.Builder signal = ClientRequest.newBuilder();
+                signal.getConsumerSignalBuilder().setReconnects(true);
+                send(List.of(signal.build()));
+            } catch (IOException lost) {
+                // The daemon has ended the connection itself.
+            } finally {
+                sendLock.unlock();
+            }
         }
     }
 

@@ -94,6 +94,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// The last result of [#broadcastInSequence]; null before its first call.
     private CompletableFuture<Acknowledgement> lastInSequence;
 
+    private PendingRequests connectionOfSequence;
+
     /// Whether the daemon itself refuses the broadcasts of a sequence that follow a failed one.
     private boolean daemonStopsSequence;
 
@@ -226,7 +228,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// of later requests.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
         Arguments.allRequired(payloads, "payloads");
-        return send(broadcastRequest(topic, payloads, wait), payloads.size(), wait);
+        return send(requests(), broadcastRequest(topic, payloads, wait), payloads.size(), wait);
     }
 
     /// Like [#broadcastAsync(String, List, Wait)], but after one call of this method has failed, all later ones of
@@ -238,8 +240,10 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         request.getBroadcastBuilder().setStopAfterFailure(true);
         synchronized (sequenceLock) {
             try {
-                awaitTurnInSequence();
-                lastInSequence = send(request, payloads.size(), wait);
+                PendingRequests connection = requests();
+                awaitTurnInSequence(connection);
+                connectionOfSequence = connection;
+                lastInSequence = send(connection, request, payloads.size(), wait);
             } catch (RumorException e) {
                 lastInSequence = CompletableFuture.failedFuture(e);
             }
@@ -247,11 +251,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         }
     }
 
-    private void awaitTurnInSequence() {
+    /// A daemon knows only the failures on the same connection.
+    private void awaitTurnInSequence(PendingRequests connection) {
         if (lastInSequence == null) {
-            daemonStopsSequence = await(requests().call(VersionExchange.request(), Duration.ZERO))
+            daemonStopsSequence = await(connection.call(VersionExchange.request(), Duration.ZERO))
                     .hasVersions();
-        } else if (!daemonStopsSequence || lastInSequence.isDone()) {
+        } else if (!daemonStopsSequence || lastInSequence.isDone() || connection != connectionOfSequence) {
             try {
                 await(lastInSequence);
             } catch (RumorException e) {
@@ -262,10 +267,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         }
     }
 
-    private CompletableFuture<Acknowledgement> send(ClientRequest.Builder request, int count, Wait wait) {
+    private CompletableFuture<Acknowledgement> send(
+            PendingRequests connection, ClientRequest.Builder request, int count, Wait wait) {
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
-        return requests()
+        return connection
                 .send(request, wait.within())
                 .thenApply(reply -> acknowledgement(reply, count, wait))
                 .whenCompleteAsync((result, failure) -> {}, completions);

@@ -267,7 +267,7 @@ final class LocalJob {
         }
         Answer worst = processes.lacksOne()
                 ? result(ConsumerResult.State.STOPPED, describeStop())
-                : processes.closed().map(accepted::get).anyMatch(last -> last != null && !contains.test(last))
+                : entry.isWatch() && processes.closed().anyMatch(id -> !contains.test(accepted.getOrDefault(id, "")))
                         ? result(ConsumerResult.State.WAITING, "one of its processes is ending")
                         : result(ConsumerResult.State.HANDLED, "handled");
         for (Report each : reports().toList()) {

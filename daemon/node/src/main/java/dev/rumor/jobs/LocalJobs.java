@@ -458,7 +458,8 @@ public final class LocalJobs implements ConsumerRegistry.Local<JobEntry> {
         /// because it could otherwise report a success for it.
         private @Nullable LocalJob findOrCreate(JobReport first) {
             Rights client = rights.get();
-            String place = process.isTemporary() ? "" : first.directory().isEmpty() ? first.file() : first.directory();
+            String path = first.directory().isEmpty() ? first.file() : first.directory();
+            String place = first.isWatch() ? first.file() + first.prefixes() : process.isTemporary() ? "" : path;
             long ofClient = JobDescriptions.id(name, place, client.name());
             long shared = JobDescriptions.id(name, place);
             LocalJob other = jobs.get(shared);

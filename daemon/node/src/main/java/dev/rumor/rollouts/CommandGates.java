@@ -223,7 +223,9 @@ public final class CommandGates {
         boolean isSameJob(Command other) {
             return scope.isPresent()
                     && name.equals(other.name)
-                    && watcher.client().equals(other.watcher.client());
+                    && watcher.client().equals(other.watcher.client())
+                    // The sources of a job can change, but each prefix of a program is another watch.
+                    && (aliveNanos.isEmpty() && other.aliveNanos.isEmpty() || watcher.equals(other.watcher));
         }
 
         /// Whether this is a process of a watch that has had a result, and still gives signs of life.

@@ -359,4 +359,22 @@ class LocalJobsTest {
         pass(3);
         assertThat(results()).containsExactly("handled");
     }
+
+    @Test
+    void aWatchThatHasClosedWithoutAResultCanHaveEarlierValues() {
+        watch(ClientProcess.create("", true), "cursor");
+        watch(ClientProcess.create("", true), "").close("", true);
+        assertThat(results()).containsExactly("waiting");
+    }
+
+    @Test
+    void eachPrefixOfANameIsAnotherWatch() {
+        watch(ClientProcess.create("", true), "cursor");
+        jobs.connect("shop", () -> PROXY)
+                .report(
+                        JobReport.ofWatch("web/limits/", Result.of("cursor", "no")),
+                        ClientProcess.create("", true),
+                        "");
+        assertThat(results()).containsExactlyInAnyOrder("handled", "failed");
+    }
 }

@@ -117,4 +117,18 @@ class CommandGatesTest {
         openProcess().succeeded(CURSOR);
         assertThat(verdicts(true)).contains(Verdict.FAILING);
     }
+
+    @Test
+    void aWatchOfAnotherPrefixDoesNotReplaceOneWithItsName() {
+        WatcherGate ending = openProcess();
+        ending.succeeded(CURSOR);
+        gates.open(
+                        new CommandGates.Watcher("web", List.of("limits/"), "shop", false),
+                        Optional.of(KeyScope.all(List.of("limits/"))),
+                        () -> Rights.ALL)
+                .processAlive();
+        ending.close();
+        nanos.addAndGet(CommandGates.RETURN_TIME.toNanos());
+        assertThat(verdicts(true)).containsExactly(Verdict.FAILING);
+    }
 }

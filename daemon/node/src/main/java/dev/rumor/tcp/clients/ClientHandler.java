@@ -144,6 +144,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Whether a write waits for the grants that the node has missed. The later requests wait behind it.
     private boolean isDelayed;
 
+    /// Whether the client has said that the end of this connection is not the end of its program.
+    private boolean runsOn;
+
     private boolean closing;
     private Channel channel;
     private CloseDetector closeDetector;
@@ -275,7 +278,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Versions versions -> greet(id, versions);
             case Request.Scope report -> rollouts.report(report);
-            case Request.Signal signal -> consumer.signal(signal);
+            case Request.Signal signal -> {
+                runsOn |= signal.reconnects();
+                consumer.signal(signal);
+            }
             case Request.Gate report -> rollouts.report(report);
             case Request.Watcher report -> {
                 rollouts.report(report);
@@ -662,7 +668,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void cancelReads() {
-        boolean isByProgram = closeDetector.isClosedByOtherSide(channel);
+        boolean isByProgram = !runsOn && closeDetector.isClosedByOtherSide(channel);
         reads.clear();
         rollouts.endRead();
         jobs.endRead(isByProgram);

@@ -84,7 +84,10 @@ public final class ClientCodec {
                         : handled(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
             case CONSUMER_SIGNAL ->
-                new Request.Signal(id, request.getConsumerSignal().getTakenBytes());
+                new Request.Signal(
+                        id,
+                        request.getConsumerSignal().getTakenBytes(),
+                        request.getConsumerSignal().getReconnects());
             case VERSIONS -> versions(id, request.getVersions());
             case BACKUP -> new Request.Backup(id);
             case REVERT -> HistoryCodec.decode(id, request.getRevert());

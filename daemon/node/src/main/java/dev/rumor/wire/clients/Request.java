@@ -101,7 +101,7 @@ public sealed interface Request {
     record Consume(long id, ConsumerOptions options, ConsumerConnection connection) implements Request {}
 
     /// See `ConsumerSignal` in client.proto.
-    record Signal(long id, long takenBytes) implements Request {}
+    record Signal(long id, long takenBytes, boolean reconnects) implements Request {}
 
     /// Broadcast one record, and wait for its consumers.
     record Handled(long id, String topic, byte[] payload, Duration within) implements Request {}
