@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What each client does when its daemon, its network, its token or its own process fails.
-@Tag("clients")
+@Tag("workers")
 class ClientFaultsIT extends ClientScenarios {
 
     /// A small log, so that a scenario can fill it.

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three hosts run the example shop under gunicorn, and one under the cluster module of Node.js.
-@Tag("clients")
+@Tag("workers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // JUnit calls start first
 class ShopIT {
