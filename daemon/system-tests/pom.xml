@@ -199,7 +199,7 @@
           <execution>
             <!-- For GeneratedClientsIT. This jar contains its libraries, so it must not be on the class path. -->
             <id>openapi-generator</id>
-            <phase>pre-integration-test</phase>
+            <phase>package</phase>
             <goals>
               <goal>copy</goal>
             </goals>

@@ -381,8 +381,9 @@ class ClientOperationsIT extends ClientScenarios {
             hosts.all()
                     .forEach(host -> await().untilAsserted(
                                     () -> assertThat(consumers(host, closing)).isEmpty()));
-            failure("wait", () -> closing.broadcast("/b", Until.briefly("handled")));
-            failure("wait", () -> closing.set("flag", "on", Until.briefly("handled")));
+            // The end of a process fails no wait, so waits fail only when the sender has learnt of all ends.
+            await().untilAsserted(() -> failure("wait", () -> closing.broadcast("/b", Until.briefly("handled"))));
+            await().untilAsserted(() -> failure("wait", () -> closing.set("flag", "on", Until.briefly("handled"))));
             assertThat(handles).noneMatch(each -> each.state().connected());
             assertThat(handles.getFirst().state().calls()).containsExactly("/a");
         });
