@@ -28,8 +28,8 @@ public record ClientEnvironment(Map<String, String> variables, Map<String, Strin
 
     private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
 
-    /// The file in a variable for credentials; empty if there is none. One kind of credentials on the command line
-    /// overrides the other kind in the environment.
+    /// Returns the path that this variable or its option names, or an empty string. A token on the command line
+    /// overrides a certificate in the environment, and a certificate overrides a token.
     public String file(String variable) {
         boolean isOverridden = chosen.containsKey(variable.equals(TOKEN) ? CERTIFICATE : TOKEN);
         String inherited = UserText.pathWithoutComment(variables.getOrDefault(variable, ""));
