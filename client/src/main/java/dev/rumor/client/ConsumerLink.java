@@ -55,7 +55,7 @@ final class ConsumerLink implements AutoCloseable {
     private long takenBytes;
     private long signalledBytes;
     private long loadedReplies;
-    private volatile long signalNanos = System.nanoTime();
+    private long signalNanos = System.nanoTime();
 
     /// Waits for the first reply.
     ///
@@ -255,11 +255,6 @@ final class ConsumerLink implements AutoCloseable {
 
     boolean isBroken() {
         return failure != null || acknowledger.failure() != null;
-    }
-
-    /// Whether this process has been suspended for so long that the daemon may have forgotten it.
-    boolean wasSilent() {
-        return System.nanoTime() - signalNanos > SignsOfLife.MAX_SILENCE_NANOS;
     }
 
     /// @throws RumorException if the consumer was taken over or removed

@@ -143,7 +143,7 @@ final class RemoteConsumer implements RecordConsumer, Attempt.Store {
     @Override
     public boolean isConnected() {
         link.throwIfEnded();
-        return !link.isBroken() && !(process.isTemporary() && link.wasSilent());
+        return !link.isBroken();
     }
 
     /// False while the application may have missed records, and has not dealt with their gap.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 final class SignsOfLife {
 
     /// A daemon forgets a temporary consumer or job after 30 seconds without a sign of life.
-    static final long MAX_SILENCE_NANOS = Duration.ofSeconds(25).toNanos();
+    private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(25).toNanos();
 
     /// The process can send a sign of life before it has read that the daemon has ended its stream.
     private static final long DOUBT_NANOS = Duration.ofSeconds(5).toNanos();
