@@ -265,11 +265,7 @@ final class LocalJob {
         } else if (entry.isOld()) {
             return result(ConsumerResult.State.UNKNOWN, status().description());
         }
-        Answer worst = processes.lacksOne()
-                ? result(ConsumerResult.State.STOPPED, describeStop())
-                : entry.isWatch() && processes.closed().anyMatch(id -> !contains.test(accepted.getOrDefault(id, "")))
-                        ? result(ConsumerResult.State.WAITING, "one of its processes is ending")
-                        : result(ConsumerResult.State.HANDLED, "handled");
+        Answer worst = resultOfDisconnected(contains);
         for (Report each : reports().toList()) {
             String failure = printable(each.result().failure());
             if (!contains.test(each.result().cursor())) {
@@ -287,6 +283,16 @@ final class LocalJob {
             }
         }
         return isTemporary() ? worst.withProcesses(Math.toIntExact(processes.countWorking())) : worst;
+    }
+
+    private Answer resultOfDisconnected(Predicate<String> contains) {
+        if (processes.lacksOne()) {
+            return result(ConsumerResult.State.STOPPED, describeStop());
+        } else if (entry.isWatch()
+                && processes.closed().anyMatch(id -> !contains.test(accepted.getOrDefault(id, "")))) {
+            return result(ConsumerResult.State.WAITING, "one of its processes is ending");
+        }
+        return result(ConsumerResult.State.HANDLED, "handled");
     }
 
     private static Answer result(ConsumerResult.State state, String description) {
