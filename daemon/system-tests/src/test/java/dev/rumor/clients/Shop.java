@@ -7,7 +7,6 @@ import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.acceptance.Program;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
-import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -36,6 +35,9 @@ final class Shop implements AutoCloseable {
     private static final Path SOURCES = Checkout.ROOT.resolve("deploy/example/shop");
     private static final Pattern PORT = Pattern.compile("(?m)(?:Listening at: http://127\\.0\\.0\\.1:|^)(\\d+)(?: |$)");
     private static final JsonMapper JSON = new JsonMapper();
+
+    /// If a worker is killed while Node's cluster hands it a connection, that connection stays open without an answer.
+    private static final int ANSWER_MILLIS = 20_000;
 
     final DaemonProcess host;
 
@@ -101,7 +103,7 @@ final class Shop implements AutoCloseable {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://127.0.0.1:" + port + "/prices").toURL().openConnection(Proxy.NO_PROXY);
             connection.setRequestProperty("Connection", "close");
-            connection.setReadTimeout((int) TestTimeout.LIMIT.toMillis());
+            connection.setReadTimeout(ANSWER_MILLIS);
             int status = connection.getResponseCode();
             byte[] body = connection.getInputStream().readAllBytes();
             if (status != 200 || body.length == 0) {
