@@ -63,7 +63,9 @@
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <pebble.version>4.2.2</pebble.version>
+    <!-- 4.2.2 keeps the leading whitespace in `verbatim`, which changes the files of existing templates. Rumor uses neither
+         the loaders nor the reflection that its security fixes concern. -->
+    <pebble.version>4.2.1</pebble.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>

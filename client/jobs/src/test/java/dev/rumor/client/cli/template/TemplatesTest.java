@@ -262,6 +262,12 @@ class TemplatesTest {
     }
 
     @Test
+    void verbatimDropsLeadingWhitespace() throws Exception {
+        assertThat(render("a: {% verbatim %} {{ b }} {% endverbatim %}c")).isEqualTo("a: {{ b }} c");
+        assertThat(render("{% verbatim %}\n\n  #!/bin/sh\n{% endverbatim %}")).isEqualTo("#!/bin/sh\n");
+    }
+
+    @Test
     void namesAPastedCharacterInATag() throws Exception {
         assertFails("\n{{\u00A01 }}", "line 2: the character U+00A0 (no-break space) must be a plain space");
         assertFails("{{ key(\u201Ca\u201D) }}", "U+201C (left double quotation mark) must be a plain quote");
