@@ -48,7 +48,8 @@ public final class Evictions {
 
     /// Call this method when this node has evicted the origin.
     ///
-    /// @param isSigned whether an admin has signed it, so that absent members and earlier releases can verify it
+    /// @param isSigned whether an admin of all hosts has signed it, so that absent members and earlier releases can
+    ///     verify it
     /// @param done receives whether all members will remove the origin
     public void confirm(String origin, boolean isSigned, Consumer<Boolean> done) {
         // The node sends the removal after it has completed the request.

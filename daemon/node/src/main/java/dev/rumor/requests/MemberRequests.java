@@ -84,9 +84,10 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                         number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
                 changes.add("evict", "member", name);
                 checkPlace();
+                boolean isVerifiable = security != null && isApproved && security.isForAllHosts(signature);
                 Runnable confirm = () -> parts.access()
                         .ifPresentOrElse(
-                                access -> access.evictions().confirm(origin, isApproved, reply),
+                                access -> access.evictions().confirm(origin, isVerifiable, reply),
                                 () -> reply.accept(true));
                 change(event, "evicted '" + name + "'", answer, confirm, () -> {});
             }

@@ -70,6 +70,15 @@ public final class KnownClients {
         return file.ofKey(key).filter(Rights::isAdmin).isPresent() && !isRevoked(key);
     }
 
+    /// Whether the file says that other hosts lack this client.
+    boolean isOnlyHere(String key) {
+        return file.ofKey(key).filter(each -> isOnlyHere(each.name(), key)).isPresent();
+    }
+
+    private boolean isOnlyHere(String name, String subject) {
+        return file.isLocal(name) || file.isLocal(subject);
+    }
+
     /// Without an admin, a node can verify no statement.
     public boolean hasAdmin() {
         return file.namesByKey().keySet().stream().anyMatch(this::isAdmin);
@@ -197,9 +206,7 @@ public final class KnownClients {
                     .distinct()
                     .collect(Collectors.joining(" "));
             if (!rights.isEmpty()) {
-                writers.put(
-                        name + " (" + row.id() + ") has " + brief(rights),
-                        file.isLocal(name) || file.isLocal(row.subject()));
+                writers.put(name + " (" + row.id() + ") has " + brief(rights), isOnlyHere(name, row.subject()));
             }
         }
         return writers;

@@ -62,4 +62,17 @@ class EvictionTest extends GrantingNodes {
         assertThat(connect(n1, onlyHere).evict("lost", true)).isFalse();
         assertThat(names(n2)).contains("lost");
     }
+
+    @Test
+    void anAdminTokenOfOnlySomeHostsDoesNotCountForAbsentMembers() throws IOException {
+        String shared = "" + Files.copy(file("access"), file("shared"));
+        Token onlyHere = addToken("root", "admin");
+        Files.writeString(file("access"), Files.readString(file("access")).stripTrailing() + " # only here\n");
+        Rumor n1 = start("n1");
+        Rumor n2 = join("n2", n1, "access-file", shared);
+        loseMember(n1, n2);
+        n2.host().close().join();
+
+        assertThat(connect(n1, onlyHere).evict("lost", true)).isFalse();
+    }
 }
