@@ -11,6 +11,7 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Selection;
@@ -224,7 +225,8 @@ class Release01JavaTest {
 
     private static Config config(String name, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
-        all.putAll(Map.of("name", name, "listen", "127.0.0.1:0", "ephemeral", "true", "gossip-interval", "50ms"));
+        all.putAll(Map.of(
+                "name", name, "listen", ReservedPorts.address(), "ephemeral", "true", "gossip-interval", "50ms"));
         return Config.of(all);
     }
 

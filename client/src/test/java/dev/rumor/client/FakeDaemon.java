@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -78,6 +79,7 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     private final ServerSocket server;
+    private final CompletableFuture<Void> acceptEnded = new CompletableFuture<>();
     private final Map<ClientRequest.AskedCase, RequestHandler> handlers = new EnumMap<>(ClientRequest.AskedCase.class);
     private final ConcurrentLinkedQueue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private final AtomicInteger connections = new AtomicInteger();
@@ -102,7 +104,7 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     public static FakeDaemon start() {
-        return start(0);
+        return start(ReservedPorts.port());
     }
 
     public static FakeDaemon start(int port) {
@@ -200,6 +202,8 @@ public final class FakeDaemon implements AutoCloseable {
             }
         } catch (IOException closed) {
             // The test has ended.
+        } finally {
+            acceptEnded.complete(null);
         }
     }
 
@@ -313,6 +317,8 @@ public final class FakeDaemon implements AutoCloseable {
     public void close() {
         try {
             server.close();
+            // The system accepts connections until the blocked call of accept has returned.
+            acceptEnded.join();
             for (Closeable each : sockets) {
                 each.close();
             }

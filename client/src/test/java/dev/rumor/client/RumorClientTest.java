@@ -20,8 +20,6 @@ import dev.rumor.client.RumorException.Kind;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.MembersReply;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -255,10 +253,7 @@ class RumorClientTest {
 
     @Test
     void anAddressWithoutDaemonIsUnreachable() throws IOException {
-        int port;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = closed.getLocalPort();
-        }
+        int port = ReservedPorts.port();
         RumorException failure = failureOf(() -> RumorClient.connect(new Address("127.0.0.1", port), LONG_TIMEOUT));
         assertThat(failure.kind()).isEqualTo(Kind.UNREACHABLE);
         assertThat(failure)

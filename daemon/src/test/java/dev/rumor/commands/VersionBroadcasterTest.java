@@ -3,6 +3,7 @@ package dev.rumor.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import java.io.ByteArrayOutputStream;
@@ -106,7 +107,7 @@ class VersionBroadcasterTest {
     private void start(Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.put("name", "n" + (nodes.size() + 1));
-        all.put("listen", "127.0.0.1:0");
+        all.put("listen", ReservedPorts.address());
         all.put("ephemeral", "true");
         all.put("gossip-interval", "50ms");
         all.put("seeds", nodes.stream().map(each -> each.address().toString()).collect(Collectors.joining(",")));

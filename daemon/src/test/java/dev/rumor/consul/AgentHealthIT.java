@@ -7,6 +7,7 @@ import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.ClusterSecrets;
@@ -95,7 +96,7 @@ class AgentHealthIT {
         }
 
         Map<String, String> settings =
-                Map.of("listen", "127.0.0.1:0", "data-dir", "" + directory, "consul-http", "" + port);
+                Map.of("listen", ReservedPorts.address(), "data-dir", "" + directory, "consul-http", "" + port);
         try (DaemonNode node = DaemonNode.start(ProgramSettings.config(settings), new SlowStart())) {
             ServiceInstance web = node.rumor().instances("web").getFirst();
             assertThat(web.checks().getFirst().output()).contains("the daemon itself");

@@ -3,6 +3,7 @@ package dev.rumor.consul;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpTestClient;
@@ -36,7 +37,8 @@ record ConsulPort(DaemonNode node, HttpClient client) implements AutoCloseable {
 
     static ConsulPort start(String name, Map<String, String> more) throws IOException {
         String any = "127.0.0.1:0";
-        Map<String, String> settings = new HashMap<>(Map.of("name", name, "listen", any, "consul-http", any));
+        Map<String, String> settings =
+                new HashMap<>(Map.of("name", name, "listen", ReservedPorts.address(), "consul-http", any));
         settings.put("ephemeral", "" + !more.containsKey("data-dir"));
         settings.putAll(more);
         return new ConsulPort(

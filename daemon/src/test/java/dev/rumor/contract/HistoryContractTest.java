@@ -11,6 +11,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryFilter;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.security.ClusterSecrets;
@@ -64,12 +65,18 @@ class HistoryContractTest {
             rights.add(name + " token " + token.id());
         }
         Map<String, String> settings = Map.of(
-                "name", "n1",
-                "listen", "127.0.0.1:0",
-                "http", "127.0.0.1:0",
-                "ephemeral", "true",
-                "secret-file", secret.toString(),
-                "access-file", Files.write(directory.resolve("access"), rights).toString());
+                "name",
+                "n1",
+                "listen",
+                ReservedPorts.address(),
+                "http",
+                "127.0.0.1:0",
+                "ephemeral",
+                "true",
+                "secret-file",
+                secret.toString(),
+                "access-file",
+                Files.write(directory.resolve("access"), rights).toString());
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
         node.rumor().ready().join();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
@@ -54,7 +55,7 @@ class PreferredZoneTest {
 
     private static DaemonNode start(String name, Map<String, String> more) throws IOException {
         Map<String, String> settings = new HashMap<>(more);
-        settings.putAll(Map.of("name", name, "listen", "127.0.0.1:0", "ephemeral", "true", "dns", "0"));
+        settings.putAll(Map.of("name", name, "listen", ReservedPorts.address(), "ephemeral", "true", "dns", "0"));
         return DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 

@@ -9,6 +9,7 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -74,7 +75,8 @@ class DurableRumorTest {
     }
 
     private Rumor start(Map<String, String> settings) throws IOException {
-        Map<String, String> all = new HashMap<>(Map.of("listen", "127.0.0.1:0", "data-dir", directory.toString()));
+        Map<String, String> all =
+                new HashMap<>(Map.of("listen", ReservedPorts.address(), "data-dir", directory.toString()));
         all.putAll(settings);
         return Rumor.start(Config.of(all));
     }

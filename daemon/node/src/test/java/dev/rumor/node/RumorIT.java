@@ -9,6 +9,7 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
@@ -402,7 +403,7 @@ class RumorIT {
 
     private static Config config(String name, Map<String, String> settings) {
         Map<String, String> all =
-                new HashMap<>(Map.of("name", name, "listen", "127.0.0.1:0", "gossip-interval", "50ms"));
+                new HashMap<>(Map.of("name", name, "listen", ReservedPorts.address(), "gossip-interval", "50ms"));
         all.put("ephemeral", "true");
         all.putAll(settings);
         return Config.of(all);

@@ -2,6 +2,7 @@ package dev.rumor.node;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.host.NodeObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /// Starts and closes the nodes of a test. The nodes run in the process of the test, keep their records in
-/// memory, and listen on ports that the system chooses.
+/// memory, and listen on [ReservedPorts].
 public final class TestNodes implements AutoCloseable {
 
+    private static final String ANY_PORT = "127.0.0.1:0";
+
     private static final Map<String, String> DEFAULTS =
-            Map.of("listen", "127.0.0.1:0", "gossip-interval", "50ms", "ephemeral", "true");
+            Map.of("listen", ANY_PORT, "gossip-interval", "50ms", "ephemeral", "true");
 
     /// Starts a node. Tests can replace [Rumor#start] by another method.
     @FunctionalInterface
@@ -52,6 +55,9 @@ public final class TestNodes implements AutoCloseable {
         Map<String, String> merged = new HashMap<>(DEFAULTS);
         merged.putAll(settings);
         merged.put("name", name);
+        if (merged.get("listen").equals(ANY_PORT)) {
+            merged.put("listen", ReservedPorts.address());
+        }
         Rumor node = starter.start(merged, observer);
         all.add(node);
         return node;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RecordId;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Token;
 import dev.rumor.metrics.NodeMetrics;
@@ -39,7 +40,7 @@ class CompromisedMemberIT extends SecuredNodes {
                 "name",
                 name,
                 "listen",
-                "127.0.0.1:0",
+                ReservedPorts.address(),
                 "seeds",
                 seed == null ? "" : seed.address().toString(),
                 "data-dir",
@@ -129,7 +130,12 @@ class CompromisedMemberIT extends SecuredNodes {
     void aNewMemberReceivesRecordsFromTheTimeBeforeSecurity() throws IOException {
         RecordId id;
         try (Rumor insecure = Rumor.start(Config.of(Map.of(
-                "name", "n1", "listen", "127.0.0.1:0", "data-dir", file("n1").toString())))) {
+                "name",
+                "n1",
+                "listen",
+                ReservedPorts.address(),
+                "data-dir",
+                file("n1").toString())))) {
             id = insecure.broadcast("", DATA).join();
         }
         Rumor joined = start("n2", start("n1", null));

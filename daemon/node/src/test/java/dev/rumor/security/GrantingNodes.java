@@ -3,6 +3,7 @@ package dev.rumor.security;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.AccessClient;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.SigningKey;
@@ -40,7 +41,7 @@ abstract class GrantingNodes extends SecuredNodes {
                 "name",
                 name,
                 "listen",
-                "127.0.0.1:0",
+                ReservedPorts.address(),
                 "data-dir",
                 "" + file(name),
                 "secret-file",

@@ -9,6 +9,7 @@ import dev.rumor.client.AccessResult;
 import dev.rumor.client.Finding;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Member;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Token;
@@ -50,7 +51,7 @@ class RevokedNodeTest extends GrantingNodes {
         } catch (Exception e) {
             throw new IOException(e);
         }
-        Map<String, String> settings = new HashMap<>(Map.of("name", name, "listen", "127.0.0.1:0"));
+        Map<String, String> settings = new HashMap<>(Map.of("name", name, "listen", ReservedPorts.address()));
         settings.putAll(Map.of("data-dir", "" + file(name), "access-file", "" + file("access")));
         settings.putAll(Map.of("tls-cert", "" + pem, "tls-key", "" + pem, "tls-ca", "" + file("ca")));
         for (int k = 0; k < more.length; k += 2) {

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.Address;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.host.DropReason;
 import dev.rumor.node.Config;
@@ -27,7 +28,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -127,11 +127,7 @@ class HostileInputIT {
 
     @Test
     void aNodeThatIsItsOwnSeedWorksAlone() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        String self = "127.0.0.1:" + port;
+        String self = ReservedPorts.address();
         Rumor alone = start("n3", Map.of("listen", self, "seeds", self));
         alone.ready().join();
         alone.broadcast("", new byte[0]).join();
@@ -328,7 +324,8 @@ class HostileInputIT {
     }
 
     private Rumor start(String name, Map<String, String> settings) throws IOException {
-        Map<String, String> all = new HashMap<>(Map.of("name", name, "listen", "127.0.0.1:0", "ephemeral", "true"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("name", name, "listen", ReservedPorts.address(), "ephemeral", "true"));
         all.putAll(settings);
         Rumor started = Rumor.start(Config.of(all));
         nodes.add(started);

@@ -15,6 +15,7 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.RecordConsumer;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.ClusterSecrets;
@@ -294,7 +295,7 @@ class DashboardIT {
 
     private DaemonNode start(String name, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
-        all.putAll(Map.of("name", name, "listen", "127.0.0.1:0", "gossip-interval", "100ms"));
+        all.putAll(Map.of("name", name, "listen", ReservedPorts.address(), "gossip-interval", "100ms"));
         // A node connects to the former port of a stopped member, which another test can use by now.
         all.putIfAbsent("cluster", "dashboard");
         all.put("data-dir", directory.resolve(name).toString());

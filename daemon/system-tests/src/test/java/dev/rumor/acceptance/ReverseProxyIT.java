@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.OneAtATime;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
@@ -75,7 +76,7 @@ class ReverseProxyIT {
 
         node.close();
         awaitError(behindPlain, "502");
-        startNode("127.0.0.1:0"); // on another port, so that the programs certainly miss the change
+        startNode(ReservedPorts.address()); // on another port, so that the programs certainly miss the change
         set("flags/checkout", "zürich");
         node.close();
         startNode(direct);
@@ -181,7 +182,7 @@ class ReverseProxyIT {
 
     /// The node makes the changes on another port, so the clients certainly miss them.
     private void changeKeysAndRestart() throws IOException {
-        startNode("127.0.0.1:0");
+        startNode(ReservedPorts.address());
         node.rumor().delete("flags/old").join();
         set("flags/new", "zürich");
         node.rumor().broadcast("", "during the restart".getBytes(UTF_8)).join();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.program.ProgramSettings;
@@ -44,7 +45,8 @@ record AgentClient(Address address) {
 
     /// @param settings each has the form `NAME=VALUE`
     static DaemonNode startDaemon(String... settings) throws IOException {
-        Map<String, String> all = new HashMap<>(Map.of("listen", "127.0.0.1:0", "consul-http", "127.0.0.1:0"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("listen", ReservedPorts.address(), "consul-http", "127.0.0.1:0"));
         Stream.of(settings).map(each -> each.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
         return DaemonNode.start(ProgramSettings.config(all), NodeObserver.NONE);
     }

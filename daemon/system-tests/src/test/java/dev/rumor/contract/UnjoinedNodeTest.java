@@ -9,6 +9,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
@@ -56,7 +57,8 @@ class UnjoinedNodeTest {
     }
 
     private DaemonNode start(String name, String... settings) throws IOException {
-        Map<String, String> all = new HashMap<>(Map.of("name", name, "listen", "127.0.0.1:0", "http", "127.0.0.1:0"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("name", name, "listen", ReservedPorts.address(), "http", "127.0.0.1:0"));
         for (int k = 0; k < settings.length; k += 2) {
             all.put(settings[k], settings[k + 1]);
         }

@@ -12,6 +12,7 @@ import dev.rumor.acceptance.TestResources;
 import dev.rumor.client.Address;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.daemon.DaemonNode;
 import dev.rumor.deploy.Checkout;
@@ -64,7 +65,7 @@ class DnsClientsIT {
 
     private static DaemonNode node(String name, Map<String, String> more) throws IOException {
         Map<String, String> settings = new HashMap<>(more);
-        settings.putAll(Map.of("name", name, "listen", "127.0.0.1:0", "ephemeral", "true"));
+        settings.putAll(Map.of("name", name, "listen", ReservedPorts.address(), "ephemeral", "true"));
         settings.putAll(Map.of("dns", "0", "datacenter", "East"));
         DaemonNode node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
         node.rumor().ready().join();

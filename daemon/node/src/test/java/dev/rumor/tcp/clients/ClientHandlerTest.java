@@ -11,6 +11,7 @@ import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
@@ -58,8 +59,8 @@ class ClientHandlerTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = Rumor.start(
-                Config.of(Map.of("name", "n1", "listen", "127.0.0.1:0", "max-payload", "64KiB", "ephemeral", "true")));
+        node = Rumor.start(Config.of(
+                Map.of("name", "n1", "listen", ReservedPorts.address(), "max-payload", "64KiB", "ephemeral", "true")));
         node.ready().join();
         client = connect();
     }
@@ -98,7 +99,7 @@ class ClientHandlerTest {
             }
         };
         CompletableFuture<Void> released = new CompletableFuture<>();
-        Config config = Config.of(Map.of("name", "n2", "listen", "127.0.0.1:0", "ephemeral", "true"));
+        Config config = Config.of(Map.of("name", "n2", "listen", ReservedPorts.address(), "ephemeral", "true"));
         try (Rumor busy = Rumor.start(config, counter);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             busy.ready().join();

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.client.text.Suggestion;
@@ -107,10 +108,7 @@ class CommandLineSetupTest {
 
     @Test
     void anUnreachableDaemonCausesExitCodeThree() throws IOException {
-        String unused;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            unused = "127.0.0.1:" + closed.getLocalPort();
-        }
+        String unused = ReservedPorts.address();
         assertThat(Cli.run("members", "--node", unused))
                 .satisfies(result -> assertThat(result.err())
                         .startsWith("rumor: cannot reach " + unused + ": ")

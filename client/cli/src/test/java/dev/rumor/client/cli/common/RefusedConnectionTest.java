@@ -3,11 +3,10 @@ package dev.rumor.client.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.ReservedPorts;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,10 +25,7 @@ class RefusedConnectionTest {
 
     @Test
     void aCommandReachesADaemonThatStartsAfterItsFirstAttempt() throws IOException {
-        int port;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = closed.getLocalPort();
-        }
+        int port = ReservedPorts.port();
         NodeOptions node = new NodeOptions();
         Callable<Integer> command = () -> 0;
         new CommandLine(node.addTo(new CommandBuilder("test", command, "A command.")))
