@@ -87,7 +87,7 @@ public final class ClusterAccess {
         this.security = security;
         this.options = options;
         this.statements = new StatementSet(key -> security.clients().inFile(key), System::currentTimeMillis);
-        this.evictions = new Evictions(host.queries(), host.loop());
+        this.evictions = new Evictions(host.queries(), host.loop(), security::clients);
         this.sync = new StatementSync(statements, new ForSync());
         Optional<Path> directory = options.directory();
         this.saver = new StatementSaver(directory, options.log());

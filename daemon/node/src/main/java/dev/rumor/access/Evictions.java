@@ -7,11 +7,14 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
+import dev.rumor.security.KnownClients;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Asks the members whether they have accepted an eviction. With security, each of them decides for itself. Runs on the
 /// node's event loop.
@@ -25,11 +28,18 @@ public final class Evictions {
 
     private final MemberQueries queries;
     private final ScheduledExecutorService loop;
+    private final Supplier<KnownClients> clients;
 
-    Evictions(MemberQueries queries, ScheduledExecutorService loop) {
+    Evictions(MemberQueries queries, ScheduledExecutorService loop, Supplier<KnownClients> clients) {
         this.queries = queries;
         this.loop = loop;
+        this.clients = clients;
         queries.serve(Question.Topic.EVICTION, this::answer);
+    }
+
+    /// The value of [Details#ADMINS] for this member.
+    public String statedAdmins() {
+        return StatedAdmins.of(clients.get().adminsInFile());
     }
 
     private void answer(byte[] question, Consumer<byte[]> reply) {
@@ -48,24 +58,23 @@ public final class Evictions {
 
     /// Call this method when this node has evicted the origin.
     ///
-    /// @param isSigned whether an admin of all hosts has signed it, so that absent members and earlier releases can
-    ///     verify it
+    /// @param admin the key of the admin token that has signed it, if any
     /// @param done receives whether all members will remove the origin
-    public void confirm(String origin, boolean isSigned, Consumer<Boolean> done) {
+    public void confirm(String origin, Optional<String> admin, Consumer<Boolean> done) {
         // The node sends the removal after it has completed the request.
-        loop.execute(() -> queries.ask(new Confirmation(origin, isSigned, done)));
+        loop.execute(() -> queries.ask(new Confirmation(origin, admin, done)));
     }
 
     private final class Confirmation implements Question {
         private final String origin;
-        private final boolean isSigned;
+        private final Optional<String> admin;
         private final Consumer<Boolean> done;
         private final int majority = queries.members().size() / 2 + 1;
         private final Set<String> removed = new HashSet<>();
 
-        Confirmation(String origin, boolean isSigned, Consumer<Boolean> done) {
+        Confirmation(String origin, Optional<String> admin, Consumer<Boolean> done) {
             this.origin = origin;
-            this.isSigned = isSigned;
+            this.admin = admin;
             this.done = done;
         }
 
@@ -90,14 +99,22 @@ public final class Evictions {
         @Override
         public void ended() {
             if (removed.size() < majority) {
-                done.accept(isSigned && queries.members().stream().noneMatch(this::hasNotConfirmed));
+                done.accept(admin.filter(this::willHaveMajority).isPresent());
             }
         }
 
-        private boolean hasNotConfirmed(MemberStatus status) {
-            return MemberQueries.canAnswer(status)
-                    && topic().isKnownTo(status.member())
-                    && !removed.contains(status.member().name());
+        /// A member that cannot answer counts if it knows the admin. All other members must have confirmed.
+        private boolean willHaveMajority(String key) {
+            int accepting = removed.size();
+            for (MemberStatus each : queries.members()) {
+                if (removed.contains(each.member().name())) {
+                    continue;
+                } else if (MemberQueries.canAnswer(each) && topic().isKnownTo(each.member())) {
+                    return false;
+                }
+                accepting += StatedAdmins.includes(each.member(), key, clients.get()) ? 1 : 0;
+            }
+            return accepting >= majority;
         }
     }
 }

@@ -7,7 +7,7 @@
 /// | `StatementSet` | decides which statements a node keeps |
 /// | `StatementSync` | pulls the statements that a linked member has and this node lacks |
 /// | `ReceiptQuestion`, `Receipt` | pass new statements to all members, and report where they hold |
-/// | `Evictions` | asks the members whether they have accepted an eviction |
+/// | `Evictions`, `StatedAdmins` | find out whether the members accept an eviction |
 /// | `StatementFile`, `StatementSaver` | the file in the data directory, and the writes to it |
 ///
 /// This package is internal and can change in any release.

@@ -9,6 +9,7 @@ import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.security.NodeSecurity;
@@ -53,12 +54,20 @@ final class AccessFeature implements NodeFeature {
     public void start() {
         access.start();
         revoked.start();
-        security.onReload(() -> host.tryPost(access::filesChanged));
+        security.onReload(() -> host.tryPost(() -> {
+            access.filesChanged();
+            stateAdmins();
+        }));
+        stateAdmins();
         checks = PeriodicChecks.start(host.loop(), () -> {
             if (!host.isStopping()) {
                 access.check();
             }
         });
+    }
+
+    private void stateAdmins() {
+        host.handle(new Event.DetailChanged(Details.ADMINS, access.evictions().statedAdmins()));
     }
 
     @Override

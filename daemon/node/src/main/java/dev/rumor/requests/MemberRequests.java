@@ -16,6 +16,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.security.NodeSecurity;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -84,11 +85,10 @@ record MemberRequests(NodeRequests parts, Principal client, RequestChanges chang
                         number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
                 changes.add("evict", "member", name);
                 checkPlace();
-                boolean isVerifiable = security != null && isApproved && security.isForAllHosts(signature);
+                Optional<String> admin = isApproved ? Optional.of(NodeSecurity.adminOf(signature)) : Optional.empty();
                 Runnable confirm = () -> parts.access()
                         .ifPresentOrElse(
-                                access -> access.evictions().confirm(origin, isVerifiable, reply),
-                                () -> reply.accept(true));
+                                access -> access.evictions().confirm(origin, admin, reply), () -> reply.accept(true));
                 change(event, "evicted '" + name + "'", answer, confirm, () -> {});
             }
         });

@@ -71,12 +71,19 @@ public final class KnownClients {
     }
 
     /// Whether the file says that other hosts lack this client.
-    boolean isOnlyHere(String key) {
+    public boolean isOnlyHere(String key) {
         return file.ofKey(key).filter(each -> isOnlyHere(each.name(), key)).isPresent();
     }
 
     private boolean isOnlyHere(String name, String subject) {
         return file.isLocal(name) || file.isLocal(subject);
+    }
+
+    /// The keys of the admin tokens in the file. Ignores revocations.
+    public List<String> adminsInFile() {
+        return file.namesByKey().keySet().stream()
+                .filter(key -> file.ofKey(key).filter(Rights::isAdmin).isPresent())
+                .toList();
     }
 
     /// Without an admin, a node can verify no statement.

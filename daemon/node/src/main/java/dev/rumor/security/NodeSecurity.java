@@ -248,10 +248,9 @@ public final class NodeSecurity implements Authenticator {
                 && NodeKey.verify(proof.key(), statement, proof.signature());
     }
 
-    /// Whether the token of an approval that [#isSignedByAdmin] accepts is meant for the access files of all hosts.
-    public boolean isForAllHosts(byte[] approval) {
-        return !clients()
-                .isOnlyHere(Encoding.text(Handshake.Proof.decode(approval, 0).key()));
+    /// The key of the token of an approval that [#isSignedByAdmin] accepts.
+    public static String adminOf(byte[] approval) {
+        return Encoding.text(Handshake.Proof.decode(approval, 0).key());
     }
 
     /// Returns a sentence for the user if this node does not accept the peer or client.

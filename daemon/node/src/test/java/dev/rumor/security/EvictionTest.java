@@ -18,12 +18,14 @@ class EvictionTest extends GrantingNodes {
         return node.members().stream().map(Member::name).toList();
     }
 
-    /// Adds the member `lost`, and stops it.
+    /// Adds the member `lost`, and stops it. Members state their admins only from the cluster version 0.3 on.
     private void loseMember(Rumor... others) throws IOException {
         Rumor lost = join("lost", others[0]);
         eventually(() -> Stream.of(others)
                 .allMatch(each -> each.status().connected() == others.length
                         && each.members().size() == others.length + 1));
+        eventually(() ->
+                Stream.of(others).noneMatch(each -> each.versions().cluster().equals("0.2")));
         lost.close();
     }
 
@@ -74,5 +76,50 @@ class EvictionTest extends GrantingNodes {
         n2.host().close().join();
 
         assertThat(connect(n1, onlyHere).evict("lost", true)).isFalse();
+    }
+
+    /// Starts n2 and n3 with the access file `theirs`, loses a member, and stops both.
+    private Rumor loseMajority() throws IOException {
+        Rumor n1 = start("n1");
+        Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
+        Rumor n3 = join("n3", n1, "access-file", "" + file("theirs"));
+        loseMember(n1, n2, n3);
+        n2.host().close().join();
+        n3.host().close().join();
+        eventually(() -> n1.status().connected() == 0);
+        return n1;
+    }
+
+    @Test
+    void anAdminTokenThatAnAbsentMajorityLacksIsNoSuccess() throws IOException {
+        Files.copy(file("access"), file("theirs"));
+        Token root = addToken("root", "admin");
+        assertThat(connect(loseMajority(), root).evict("lost", true)).isFalse();
+    }
+
+    @Test
+    void anAdminTokenOfAnAbsentMajoritySucceedsAfterARestart() throws IOException {
+        Files.copy(file("access"), file("theirs"));
+        loseMajority().host().close().join();
+        Rumor n1 = start("n1");
+
+        assertThat(connect(n1, ops).evict("lost", true)).isTrue();
+
+        Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
+        eventually(() -> !names(n2).contains("lost"));
+    }
+
+    @Test
+    void anAbsentMemberCountsWithTheAdminsOfItsLastAccessFile() throws IOException {
+        Rumor n1 = start("n1");
+        Rumor n2 = join("n2", n1);
+        loseMember(n1, n2);
+        Token root = addToken("root", "admin");
+        reload(n1);
+        reload(n2);
+        n2.host().close().join();
+        eventually(() -> n1.status().connected() == 0);
+
+        assertThat(connect(n1, root).evict("lost", true)).isTrue();
     }
 }

@@ -45,6 +45,9 @@ public record Details(List<String> pairs) {
     /// The value of the member's tag `zone`. Links between zones are expensive.
     public static final String ZONE = "zone";
 
+    /// The admin tokens in the member's access file. Only a member with security states them.
+    public static final String ADMINS = "admins";
+
     public Details {
         pairs = List.copyOf(pairs);
     }
