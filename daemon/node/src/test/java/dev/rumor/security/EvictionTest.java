@@ -1,6 +1,7 @@
 package dev.rumor.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Member;
 import dev.rumor.client.security.Token;
@@ -18,15 +19,19 @@ class EvictionTest extends GrantingNodes {
         return node.members().stream().map(Member::name).toList();
     }
 
-    /// Adds the member `lost`, and stops it. Members state their admins only from the cluster version 0.3 on.
+    /// Adds the member `lost`, and stops it.
     private void loseMember(Rumor... others) throws IOException {
         Rumor lost = join("lost", others[0]);
         eventually(() -> Stream.of(others)
                 .allMatch(each -> each.status().connected() == others.length
                         && each.members().size() == others.length + 1));
-        eventually(() ->
-                Stream.of(others).noneMatch(each -> each.versions().cluster().equals("0.2")));
         lost.close();
+    }
+
+    /// Members state their admins only from the cluster version 0.3 on.
+    private static void stopWithStatedAdmins(Rumor node) {
+        eventually(() -> !node.versions().cluster().equals("0.2"));
+        node.host().close().join();
     }
 
     private boolean evictWithLocalToken(Rumor node) throws IOException {
@@ -70,12 +75,27 @@ class EvictionTest extends GrantingNodes {
         String shared = "" + Files.copy(file("access"), file("shared"));
         Token onlyHere = addToken("root", "admin");
         Files.writeString(file("access"), Files.readString(file("access")).stripTrailing() + " # only here\n");
-        Rumor n1 = start("n1");
-        Rumor n2 = join("n2", n1, "access-file", shared);
+
+        assertThat(connect(loseMemberWithoutStatedAdmins(shared), onlyHere).evict("lost", true))
+                .isFalse();
+    }
+
+    @Test
+    void anAbsentMemberThatStatesNoAdminsCountsForATokenOfAllHosts() throws IOException {
+        assertThat(connect(loseMemberWithoutStatedAdmins("" + file("access")), ops)
+                        .evict("lost", true))
+                .isTrue();
+    }
+
+    /// Starts n2 with this access file at the cluster version 0.2, loses a member, and stops n2.
+    private Rumor loseMemberWithoutStatedAdmins(String accessFile) throws IOException {
+        Rumor n1 = start("n1", "max-cluster-version", "0.2");
+        Rumor n2 = join("n2", n1, "access-file", accessFile);
         loseMember(n1, n2);
         n2.host().close().join();
-
-        assertThat(connect(n1, onlyHere).evict("lost", true)).isFalse();
+        // At this version, a member does not announce its stop.
+        await().until(() -> n1.health().absentFor().containsKey("n2"));
+        return n1;
     }
 
     /// Starts n2 and n3 with the access file `theirs`, loses a member, and stops both.
@@ -84,8 +104,8 @@ class EvictionTest extends GrantingNodes {
         Rumor n2 = join("n2", n1, "access-file", "" + file("theirs"));
         Rumor n3 = join("n3", n1, "access-file", "" + file("theirs"));
         loseMember(n1, n2, n3);
-        n2.host().close().join();
-        n3.host().close().join();
+        stopWithStatedAdmins(n2);
+        stopWithStatedAdmins(n3);
         eventually(() -> n1.status().connected() == 0);
         return n1;
     }
@@ -117,7 +137,7 @@ class EvictionTest extends GrantingNodes {
         Token root = addToken("root", "admin");
         reload(n1);
         reload(n2);
-        n2.host().close().join();
+        stopWithStatedAdmins(n2);
         eventually(() -> n1.status().connected() == 0);
 
         assertThat(connect(n1, root).evict("lost", true)).isTrue();
