@@ -67,7 +67,11 @@ public final class KnownClients {
     }
 
     boolean isAdmin(String key) {
-        return file.ofKey(key).filter(Rights::isAdmin).isPresent() && !isRevoked(key);
+        return isAdminInFile(key) && !isRevoked(key);
+    }
+
+    private boolean isAdminInFile(String key) {
+        return file.ofKey(key).filter(Rights::isAdmin).isPresent();
     }
 
     /// Whether the file says that other hosts lack this client.
@@ -81,9 +85,7 @@ public final class KnownClients {
 
     /// The keys of the admin tokens in the file. Ignores revocations.
     public List<String> adminsInFile() {
-        return file.namesByKey().keySet().stream()
-                .filter(key -> file.ofKey(key).filter(Rights::isAdmin).isPresent())
-                .toList();
+        return file.namesByKey().keySet().stream().filter(this::isAdminInFile).toList();
     }
 
     /// Without an admin, a node can verify no statement.

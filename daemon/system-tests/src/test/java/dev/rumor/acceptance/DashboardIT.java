@@ -204,7 +204,7 @@ class DashboardIT {
         absent.close();
         first.consume(ConsumerOptions.of("idle", "<b>\u202enews")).close();
         first.consume(ConsumerOptions.of("reindex", "cache.pages", "search.*")).close();
-        DaemonNode mixed = start("m1", Map.of("http", "127.0.0.1:0", "cluster", "default"));
+        DaemonNode mixed = start("m1", Map.of("http", "127.0.0.1:0"));
         mixed.rumor().consume(ConsumerOptions.of("local")).close();
         try (TestNodes older = EarlierRelease.nodes("0.5.0");
                 RecordConsumer _ = first.consume(ConsumerOptions.of("audit", "orders.*"));
@@ -296,8 +296,6 @@ class DashboardIT {
     private DaemonNode start(String name, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(Map.of("name", name, "listen", ReservedPorts.address(), "gossip-interval", "100ms"));
-        // A node connects to the former port of a stopped member, which another test can use by now.
-        all.putIfAbsent("cluster", "dashboard");
         all.put("data-dir", directory.resolve(name).toString());
         DaemonNode node = DaemonNode.start(ProgramSettings.config(all), NodeObserver.NONE);
         nodes.add(node);
