@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the commands of `emergency.md` and `rotation.md` against a job.
+/// Runs the commands of `emergency.md` and `access.md` against a job.
 @NullMarked
 @Tag("jobs")
 class RunbooksIT {
@@ -60,7 +60,7 @@ class RunbooksIT {
             signed.startJob();
             signed.awaitJob();
 
-            for (DocumentationPage.Block each : DocumentationPage.read("docs/guides/rotation.md")
+            for (DocumentationPage.Block each : DocumentationPage.read("docs/guides/access.md")
                     .blocks("sh", "toml")
                     .toList()) {
                 follow(signed, each);
