@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs the jobs of `docs/guides/apply.md` with nginx and HAProxy.
+/// Runs the jobs of `docs/guides/apply.md` and `docs/reference/jobs.md` with nginx and HAProxy.
 @NullMarked
 @Tag("jobs")
 class ApplyGuideIT {

@@ -18,12 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// nginx or HAProxy with its job and its template from `docs/guides/apply.md`. Only paths, ports and `systemctl`
+/// nginx or HAProxy with its job and its template from the manual. Only paths, ports and `systemctl`
 /// differ.
 @NullMarked
 final class GuideProxy implements AutoCloseable {
 
-    static final DocumentationPage PAGE = DocumentationPage.read("docs/guides/apply.md");
+    private static final List<DocumentationPage> PAGES =
+            List.of(DocumentationPage.read("docs/guides/apply.md"), DocumentationPage.read("docs/reference/jobs.md"));
 
     /// Like the units of Debian, a reload only sends a signal.
     private static final String SYSTEMCTL = """
@@ -59,9 +60,10 @@ final class GuideProxy implements AutoCloseable {
         host.write("jobs/" + program + ".toml", job);
     }
 
-    /// A file of the guide. Each port is a number, or an expression of a template.
+    /// A file of the manual. Each port is a number, or an expression of a template.
     static String block(String file, Object port, Object revisionPort) {
-        return PAGE.blocks().stream()
+        return PAGES.stream()
+                .flatMap(page -> page.blocks().stream())
                 .filter(each -> each.file().equals(file))
                 .findFirst()
                 .orElseThrow()
