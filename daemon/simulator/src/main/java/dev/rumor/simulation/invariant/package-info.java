@@ -1,3 +1,3 @@
-/// The guarantees of the protocol, checked after every event of a simulation ([InvariantChecker]) and after all
-/// faults have been repaired ([LivenessCheck]).
+/// The guarantees of the protocol, checked after every event of a simulation ([InvariantChecker]). The tests of this
+/// module add `ReceiptChecker`, and `LivenessCheck` for the time after all faults have been repaired.
 package dev.rumor.simulation.invariant;
