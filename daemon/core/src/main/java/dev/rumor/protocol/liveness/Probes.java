@@ -67,16 +67,18 @@ final class Probes {
         }
         Map<Peer, Probe> before = probes;
         probes = new LinkedHashMap<>();
+        List<? extends Peer> unreachable = network.peers().stream()
+                .filter(peer -> !graph.isReachable(peer.origin()))
+                .toList();
+        if (unreachable.isEmpty()) {
+            nextStep = Timing.NEVER;
+            return;
+        }
+        nextStep = clock.now() + timing.step() / 2; // also for a watch, which can end before it goes up
         List<Peer> untried = new ArrayList<>();
         long bridges = watches.openBridges();
-        long lastLinkAt =
-                network.peers().stream().mapToLong(Peer::connectedAt).max().orElse(0);
-        nextStep = Timing.NEVER;
-        for (Peer peer : network.peers()) {
-            if (graph.isReachable(peer.origin())) {
-                continue;
-            }
-            nextStep = clock.now() + timing.step() / 2; // also for a watch, which can end before it goes up
+        long lastLinkAt = watches.isInMajority() ? 0 : lastLinkAt();
+        for (Peer peer : unreachable) {
             Watch watch = watches.get(peer.origin());
             if (watch != null && watch.isWanted() || awaitsReports(peer, lastLinkAt)) {
                 continue;
@@ -95,6 +97,11 @@ final class Probes {
         network.send(untried, new Message.Ping(0));
     }
 
+    private long lastLinkAt() {
+        return network.peers().stream().mapToLong(Peer::connectedAt).max().orElse(0);
+    }
+
+    /// @param lastLinkAt matters only without a majority
     private boolean awaitsReports(Peer peer, long lastLinkAt) {
         long end = watches.isInMajority()
                 ? peer.connectedAt() + timing.restart()
