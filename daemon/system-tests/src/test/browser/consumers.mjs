@@ -19,7 +19,7 @@ await open(url, { viewport }, async page => {
   await page.locator("#findings tr", { hasText: "'purge' is failing" }).getByRole("link").click();
   await shows(page, "#consumers", /Consumers of n1.*4 consumers, 2 need attention/s);
 
-  await page.keyboard.press("8");
+  await page.keyboard.press("3");
   await shows(page, "#consumers", "5 consumers, 2 need attention, 1 unknown");
   assert.deepEqual(await cells(page, 2), ["purge", "reindex", "remote", "audit", "idle"]);
   assert.deepEqual(await cells(page, 5), ["1", "1", "unknown", "0", "0"]);
@@ -32,7 +32,7 @@ await open(url, { viewport }, async page => {
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   await page.screenshot({ path: `${screenshots}/consumers-phone.png`, fullPage: true });
 
-  await page.keyboard.press("5");
+  await page.keyboard.press("7");
   await shows(page, "#members", "n2");
   const before = questions;
   await Promise.all([page.waitForResponse(/v1\/members/), page.clock.fastForward("30:00")]);
@@ -66,7 +66,7 @@ await open(url, { viewport }, async page => {
   }));
   Object.assign(consumers.at(-1), { state: "stuck", description: "stuck for 2 h", needs_attention: true, lag: 12_345 });
   await page.route(/v1\/consumers/, route => route.fulfill({ json: { consumers } }));
-  await page.keyboard.press("8");
+  await page.keyboard.press("3");
   await shows(page, "#consumers tbody tr:first-child", /web-999\s*c4.*stuck for 2 h\s*12,345/);
   assert.equal((await cells(page, 1)).length, 100);
   await press(page, "Next");
@@ -84,7 +84,7 @@ await open(url, { viewport }, async page => {
     { ...common, host: "web-3", state: "unknown", description: "unknown: its daemon has left, and may be restarting", needs_attention: false, lag: undefined },
   ];
   await page.route(/v1\/consumers/, route => route.fulfill({ json: { consumers } }));
-  await page.keyboard.press("8");
+  await page.keyboard.press("3");
   await shows(page, "#consumers", "3 consumers, 2 need attention, 1 unknown");
   assert.deepEqual((await cells(page, 2)).map(text => text.includes("temporary")), [true, false, true]);
   assert.deepEqual(await cells(page, 4), ["failing (1 of 8 processes)", consumers[1].description, consumers[2].description]);

@@ -26,7 +26,7 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   assert.doesNotMatch(await text(page, "#recent"), /<i>on/, "values are hidden");
   assert.equal(await page.locator("#broadcast-form, #tail, #spread, #rate, #delivery").count(), 0);
   await page.screenshot({ path: `${screenshots}/overview.png`, fullPage: true });
-  await page.keyboard.press("6");
+  await page.keyboard.press("2");
   await page.waitForSelector("#broadcast-form");
 
   // Most programs receive events with `onmessage`.
@@ -74,14 +74,14 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.screenshot({ path: `${screenshots}/wide.png`, fullPage: true });
 
   // An unchanged state does not clear the selected text.
-  await page.keyboard.press("5");
+  await page.keyboard.press("7");
   await shows(page, "#members tr", /n5\s*active\s*absent.*127\.0\.0\.1/);
   await page.evaluate(() => getSelection().selectAllChildren(document.querySelector("#members td")));
   await (await page.waitForResponse("**/v1/members")).finished();
   await page.evaluate(() => new Promise(requestAnimationFrame));
   assert.equal(await page.evaluate(() => getSelection().toString()), "n5");
 
-  await page.keyboard.press("2");
+  await page.keyboard.press("4");
   await shows(page, "#key-count", "2 folders");
   await page.getByRole("link", { name: "hosts/" }).click();
   await press(page, "Next");

@@ -10,7 +10,7 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// The list of commands in `rumor help`: grouped by task, the daily ones first.
+/// The list of commands in `rumor help`: grouped by task, in the order of the manual.
 @NullMarked
 final class CommandGroups implements IHelpSectionRenderer {
 
@@ -23,25 +23,24 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     @Override
     public String render(Help help) {
-        return group(help, "Read and write keys", "get", "set", "delete", "list", "watch")
-                + group(help, "Change safely", "deploy", "rollout", "history", "revert", "usage", "schema")
-                + group(help, "Check the cluster", "doctor", "status", "members")
-                + group(help, "Connect programs", "apply", "service", "consul")
-                + group(help, "Send messages", "broadcast", "read", "tail", "consumers")
-                + group(help, "Manage access", "access", "init", "secret", "token", "authority")
-                + group(help, "Copy data", "import", "export", "backup", "restore")
-                + group(help, "Run and remove nodes", "daemon", "leave", "evict", "data")
-                + group(help, "Try and measure", "cluster", "simulate", "bench", "maelstrom")
-                + group(help, "Get help", "help", "version", "completion");
+        return group(help, "Start", "cluster daemon status")
+                + group(help, "Send and receive", "broadcast tail read consumers")
+                + group(help, "Use keys", "set get list delete watch")
+                + group(help, "Go to production", "init access doctor")
+                + group(help, "Configure programs", "apply deploy rollout usage schema history revert import export")
+                + group(help, "Find services", "service consul")
+                + group(help, "Operate", "members leave evict backup restore data secret token authority")
+                + group(help, "Measure", "simulate bench maelstrom")
+                + group(help, "Get help", "help version completion");
     }
 
     /// Picocli's own list would give each group another column width.
-    private static String group(Help help, String task, String... names) {
+    private static String group(Help help, String task, String names) {
         TextTable table = TextTable.forColumns(
                 help.colorScheme(),
                 new Column(NAME_WIDTH, 2, Column.Overflow.SPAN),
                 new Column(help.commandSpec().usageMessage().width() - NAME_WIDTH, 0, Column.Overflow.WRAP));
-        for (String name : names) {
+        for (String name : names.split(" ")) {
             Help command = help.subcommands().get(name);
             if (command != null) {
                 UsageMessageSpec usage = command.commandSpec().usageMessage();

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         versionProvider = RumorCommand.Release.class,
         synopsisSubcommandLabel = "COMMAND",
         description =
-                "Set keys and broadcast records on all nodes of a cluster. A record is a message that each node stores "
+                "Broadcast records and set keys on all nodes of a cluster. A record is a message that each node stores "
                         + "on disk.%n")
 public final class RumorCommand implements Runnable {
 

@@ -90,9 +90,16 @@ class CliTest {
                 .toList();
 
         assertThat(run(line)).isZero();
-        assertThat(out()).contains("\nRead and write keys:\n  get ");
+        assertThat(out())
+                .containsSubsequence(
+                        "\nSend and receive:\n  broadcast ",
+                        "\nUse keys:\n",
+                        "\nGo to production:\n",
+                        "\nConfigure programs:\n",
+                        "\nFind services:\n",
+                        "\nOperate:\n");
         assertThat(out().lines().filter(each -> each.matches("  [a-z].*")).map(each -> each.split(" +")[1]))
-                .startsWith("get", "set")
+                .startsWith("cluster", "daemon")
                 .containsExactlyInAnyOrderElementsOf(commands);
     }
 

@@ -24,13 +24,13 @@ const READY_MS = 3000;
 // A tab opens the first of its views.
 const TABS = Object.entries({
   Overview: { "": Overview },
+  Broadcasts: { broadcasts: Broadcasts, record: Record },
+  Consumers: { consumers: Consumers },
   Keys: { keys: Folder, key: Key, new: NewKey, history: FolderHistory },
   Rollouts: { rollouts: Rollouts, rollout: Rollout },
   Services: { services: Services, service: Service },
   Members: { members: Members, member: Member },
-  Broadcasts: { broadcasts: Broadcasts, record: Record },
   Access: { access: Tokens },
-  Consumers: { consumers: Consumers },
 });
 
 function Header({ tab, subject, access }) {
