@@ -4,7 +4,6 @@
 #   docker compose -f deploy/compose.yaml up --build --detach --scale rumor=25
 #
 # `down` abandons the data of these daemons, and a restart of Docker leaves them stopped. ../compose.yaml keeps both.
-# docs/guides/docker.md lists the variables for images and ports.
 #
 # Each mounted directory of the clone has the option `z`, without which SELinux denies a container access to it.
 

@@ -55,7 +55,7 @@ class JavaProgramsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ClientKeys, 17", "EmbeddedKeys, 25"})
+    @CsvSource({"ClientPurge, 17", "EmbeddedKeys, 25"})
     void aProgramPrintsItsOutput(String name, String javaVersion) throws Exception {
         Block program = PAGE.blocks("java")
                 .filter(each -> each.text().contains("public class " + name))

@@ -119,9 +119,10 @@ final class DataCommand implements Runnable {
             name = "downgrade",
             sortOptions = false,
             description = {
-                "Let the previous release open a data directory after a crash.",
+                "Let release 0.3 or 0.2 open a data directory after a crash.",
                 "",
-                "A clean stop does this by itself. The command refuses (exit code 1) from the cluster version 0.7.",
+                "A clean stop does this by itself, and later releases do not need it. The command refuses (exit code 1) "
+                        + "from the cluster version 0.7.",
                 "",
                 FINDS_DIRECTORY,
                 "",

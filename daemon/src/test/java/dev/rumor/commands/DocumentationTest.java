@@ -32,7 +32,7 @@ class DocumentationTest {
             Stdio.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 
     private static final Set<String> UPGRADE_PAGES =
-            Set.of("docs/guides/upgrading.md", "docs/reference/release-0.1.md");
+            Set.of("docs/guides/upgrading.md", "docs/appendix.md", "docs/reference/release-0.1.md");
 
     /// Matches "release 0.2" and "members of 0.3", but neither "0.2 ms" nor a complete version such as "0.4.0".
     private static final Pattern RELEASE = Pattern.compile(
@@ -57,15 +57,24 @@ class DocumentationTest {
     }
 
     @Test
-    void theWayFromTheReadmeToProductionHasAtMost6000Words() {
-        String way = Checkout.read("docs/README.md")
-                .split("\n## The way to production\n")[1]
-                .split("\n## ")[0];
-        List<String> pages = DocumentationPage.parse("docs/README.md", way).links();
-        assertThat(pages).startsWith("../README.md").contains("guides/production.md");
+    void thePathHasSixPagesWithAtMost4000Words() {
+        assertThat(path()).hasSize(6).contains("guides/send.md", "guides/receive.md", "guides/production.md");
+        String text = path().stream().map(page -> Checkout.read("docs/" + page)).collect(Collectors.joining());
+        assertThat(text.split("\\s+").length).isLessThanOrEqualTo(4_000);
+    }
 
-        String text = pages.stream().map(page -> Checkout.read("docs/" + page)).collect(Collectors.joining());
-        assertThat((way + text).strip().split("\\s+").length).isLessThanOrEqualTo(6_000);
+    @Test
+    void thePathNeedsNoOptionalPart() {
+        assertThat(path())
+                .allSatisfy(page -> assertThat(Checkout.read("docs/" + page))
+                        .doesNotContainPattern(
+                                "(?i)\\b(rollout|deployment|job|template|signer|signed set|consul|instance)s?\\b"));
+    }
+
+    private static List<String> path() {
+        String section =
+                Checkout.read("docs/README.md").split("\n## The path\n")[1].split("\n## ")[0];
+        return DocumentationPage.parse("docs/README.md", section).links();
     }
 
     @Test

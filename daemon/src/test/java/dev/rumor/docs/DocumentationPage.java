@@ -86,6 +86,16 @@ public record DocumentationPage(String name, List<Block> blocks, List<String> li
         return blocks.stream().filter(each -> List.of(languages).contains(each.language()));
     }
 
+    /// Saves the blocks that name a file.
+    public void saveFiles(Path directory) throws IOException {
+        for (Block block : blocks) {
+            if (!block.file().isEmpty()) {
+                Files.createDirectories(directory.resolve(block.file()).getParent());
+                Files.writeString(directory.resolve(block.file()), block.text());
+            }
+        }
+    }
+
     private static final class Reader extends AbstractVisitor {
         private final List<Block> blocks = new ArrayList<>();
         private final List<String> links = new ArrayList<>();

@@ -286,11 +286,12 @@ class NodeMetricsTest {
     @Test
     void everyMetricInTheDocumentationExists() throws IOException {
         List<String> documented = Pattern.compile("`(rumor_[a-z_]+)")
-                .matcher(Files.readString(Path.of("../../docs/guides/monitoring.md")))
+                .matcher(Files.readString(Path.of("../../docs/reference/metrics.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
         assertThat(descriptions().keySet()).containsAll(documented);
+        assertThat(documented).isNotEmpty();
     }
 
     private Map<String, String> descriptions() {

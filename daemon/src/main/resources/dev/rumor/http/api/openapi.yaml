@@ -14,7 +14,7 @@ info:
     since the last contact. A node that has never reached its cluster answers 503 instead of reporting absent keys.
 
     To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
-    another origin are refused. A request without exactly one valid `Host` header is answered with 400.
+    another web site are refused. A request without exactly one valid `Host` header is answered with 400.
 
     A URL must be UTF-8, and a body must not have a `Content-Range`. Otherwise the status is 400. The node ignores
     the `Content-Type` of a request. A body that is not JSON can be empty, unless its description says otherwise.

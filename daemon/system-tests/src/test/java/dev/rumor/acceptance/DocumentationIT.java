@@ -1,11 +1,13 @@
 package dev.rumor.acceptance;
 
+import dev.rumor.containers.ProductionIT;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.docs.DocumentationPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +32,7 @@ class DocumentationIT {
         ExternalTool.required("curl");
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
-                .filter(page ->
-                        !page.name().equals(ReadmeIT.PAGE) && !page.name().equals(ProductionIT.PAGE))
+                .filter(page -> !page.name().equals(ReadmeIT.PAGE) && !ProductionIT.PAGES.contains(page.name()))
                 .filter(page -> page.name().matches("docs/\\w+/(" + PAGES + ")\\.md") || PAGES.isEmpty())
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
@@ -49,12 +50,7 @@ class DocumentationIT {
 
     /// Saves the blocks that name a file, and installs their libraries.
     static void saveFiles(DocumentationPage page, Path home) throws IOException {
-        for (DocumentationPage.Block block : page.blocks()) {
-            if (!block.file().isEmpty()) {
-                Files.createDirectories(home.resolve(block.file()).getParent());
-                Files.writeString(home.resolve(block.file()), block.text());
-            }
-        }
+        page.saveFiles(home);
         if (page.blocks("js").anyMatch(block -> block.text().contains("from '@"))) {
             Files.createSymbolicLink(home.resolve("node_modules"), npmPackages());
         }
@@ -69,6 +65,9 @@ class DocumentationIT {
     private void run(DocumentationPage page) throws IOException {
         Path home = Files.createDirectories(directory.resolve(page.name()));
         saveFiles(page, home);
+        Path python = Files.createDirectories(home.resolve("venv/bin")).resolve("python");
+        Files.writeString(python, "#!/bin/sh\nexec python3 \"$@\"\n");
+        Files.setPosixFilePermissions(python, PosixFilePermissions.fromString("rwxr-xr-x"));
         try (ExampleTerminals terminals = new ExampleTerminals(home)) {
             page.blocks("console").flatMap(block -> block.examples().stream()).forEach(terminals::run);
         }

@@ -9,15 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// Runs the `console` examples of one page, like a reader who types the commands in terminals.
 ///
@@ -30,13 +27,12 @@ final class ExampleTerminals implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String INTERRUPT = "^C";
-    private static final String OMITTED = "...";
     private static final String HOME = "/home/ada";
     private static final int NODES = 5;
 
     private static final Pattern KEEPS_RUNNING = Pattern.compile(
             "\\./rumor (cluster|daemon|watch|apply(?!.* --(once|dry-run))|tail(?!.* --limit)).*"
-                    + "|curl .*-N.*|(python3 (web|app)|node (shop|app)).*",
+                    + "|curl .*-N.*|(python3 web|(venv/bin/python|node) (shop|app|purge)).*",
             Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
@@ -49,24 +45,10 @@ final class ExampleTerminals implements AutoCloseable {
     private static final int HTTP_OFFSET = 100;
     private static final int CONSUL_OFFSET = 200;
 
-    /// Text that differs in each run: cursors, record ids, origins, times, temporary directories, durations.
-    private static final Pattern VARIABLE = Pattern.compile(String.join(
-            "|",
-            "\\bdefault(/[a-z0-9.]+~[0-9a-z]{6}/[0-9a-z]{12})+/[0-9a-z]{7}",
-            "(?<=~)[0-9a-z]{6}(/[0-9a-z]{12})?",
-            "\\b[0-9a-z]{12}\\b",
-            "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+Z",
-            "(?<=rollout )[0-9a-f]{10}",
-            "/tmp/rumor-[0-9]+",
-            "\\bnow\\b",
-            "[0-9.]+ (ms|s|min|h|times)\\b( ago)?"));
-
     private final Path directory;
     private final int firstPort = DaemonProcess.firstOfConsecutiveFreePorts(NODES);
     private final Map<String, Program> running = new LinkedHashMap<>();
-
-    /// Maps the record ids and cursors on the page to the actual ones, because later commands use them.
-    private final Map<String, String> replacements = new HashMap<>();
+    private final ExampleOutput expectedOutput = new ExampleOutput();
 
     /// @param directory the current directory and the home directory of the reader
     ExampleTerminals(Path directory) throws IOException {
@@ -120,32 +102,8 @@ final class ExampleTerminals implements AutoCloseable {
     private void compare(DocumentationPage.Example example) {
         try (Program program = start(example.command())) {
             program.exitCode();
-            List<String> output = assertOutput(example, output(program));
-            IntStream.range(0, output.size())
-                    .forEach(k -> recordReplacements(example.output().get(k), output.get(k)));
+            expectedOutput.check(example, output(program));
         }
-    }
-
-    /// Returns the printed lines that the page shows.
-    static List<String> assertOutput(DocumentationPage.Example example, List<String> printed) {
-        List<String> output = omit(printed, normalize(example.output()));
-        assertThat(normalize(output))
-                .as(() -> example.command() + " printed " + printed)
-                .isEqualTo(normalize(example.output()));
-        return output;
-    }
-
-    /// Where the page has `...`, puts this in place of the output before the next expected line.
-    private static List<String> omit(List<String> output, List<String> expected) {
-        List<String> shown = new ArrayList<>(output);
-        for (int k = 0; k + 1 < expected.size() && k < shown.size(); k++) {
-            int count = normalize(shown.subList(k, shown.size())).indexOf(expected.get(k + 1));
-            if (expected.get(k).equals(OMITTED) && count >= 0) {
-                shown.subList(k, k + count).clear();
-                shown.add(k, OMITTED);
-            }
-        }
-        return shown;
     }
 
     /// The program may print more than the page shows, such as its log.
@@ -161,7 +119,9 @@ final class ExampleTerminals implements AutoCloseable {
                 assertThat(output).anyMatch(line -> line.contains(" ready on "));
             }
             if (!expected.isEmpty()) {
-                assertThat(normalize(output)).as(example.command()).containsSubsequence(normalize(expected));
+                assertThat(ExampleOutput.normalize(output))
+                        .as(example.command())
+                        .containsSubsequence(ExampleOutput.normalize(expected));
             }
         });
         if (interrupted) {
@@ -171,10 +131,7 @@ final class ExampleTerminals implements AutoCloseable {
 
     private Program start(String command) {
         Matcher port = PORT.matcher(command);
-        String actual = port.replaceAll(match -> String.valueOf(port(match)));
-        for (Map.Entry<String, String> each : replacements.entrySet()) {
-            actual = actual.replace(each.getKey(), each.getValue());
-        }
+        String actual = expectedOutput.withActualIds(port.replaceAll(match -> String.valueOf(port(match))));
         String replaced = KEEPS_RUNNING.matcher(command).matches() ? "exec " + actual : actual;
         return Program.start(
                 directory,
@@ -209,21 +166,6 @@ final class ExampleTerminals implements AutoCloseable {
             }
         }
         return text;
-    }
-
-    /// Replaces text that differs in each run. The width of columns depends on this text, so it is ignored too.
-    private static List<String> normalize(List<String> lines) {
-        return lines.stream()
-                .map(each -> VARIABLE.matcher(each).replaceAll("*").replaceAll(" +", " "))
-                .toList();
-    }
-
-    private void recordReplacements(String expected, String printed) {
-        Matcher expectedMatcher = VARIABLE.matcher(expected);
-        Matcher actual = VARIABLE.matcher(printed);
-        while (expectedMatcher.find() && actual.find()) {
-            replacements.put(expectedMatcher.group(), actual.group());
-        }
     }
 
     @Override

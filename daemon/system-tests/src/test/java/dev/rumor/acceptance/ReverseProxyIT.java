@@ -204,7 +204,8 @@ class ReverseProxyIT {
 
     private List<Program> startExamples(String address) throws IOException {
         Path directory = Files.createTempDirectory(home, "examples");
-        DocumentationIT.saveFiles(DocumentationPage.read("docs/guides/applications.md"), directory);
+        DocumentationIT.saveFiles(DocumentationPage.read("docs/guides/keys.md"), directory);
+        DocumentationIT.saveFiles(DocumentationPage.read("docs/reference/clients.md"), directory);
         Stream.of("python3", "node").forEach(ExternalTool::required);
         String url = "RUMOR_URL=http://" + address;
         return List.of(

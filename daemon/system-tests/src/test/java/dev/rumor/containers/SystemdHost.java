@@ -6,6 +6,7 @@ import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.node.TestTimeout;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -35,22 +36,28 @@ final class SystemdHost implements AutoCloseable {
 
     /// @param directory becomes `/host`
     SystemdHost(Path directory) {
-        this(directory, "none");
+        this(directory, RumorImage.DEBIAN, "--network=none");
     }
 
     /// The new host shares the loopback interface of this one.
     SystemdHost neighbour(Path directory) {
-        return new SystemdHost(directory, "container:" + id);
+        return new SystemdHost(directory, RumorImage.DEBIAN, "--network=container:" + id);
     }
 
-    private SystemdHost(Path directory, String network) {
+    /// The other hosts of the network can resolve the name.
+    static SystemdHost named(String name, String network, String image, Path directory) {
+        return new SystemdHost(
+                directory, image, "--network=" + network, "--hostname=" + name, "--network-alias=" + name);
+    }
+
+    private SystemdHost(Path directory, String image, String... network) {
         ExternalTool.required("systemctl");
         Docker.execute(List.of("sh", "-ec", ARCHIVE_SYSTEMD, directory.toString()), Map.of());
-        id = Docker.run(
-                "run",
+        List<String> command = new ArrayList<>(List.of("docker", "run"));
+        command.addAll(List.of(network));
+        command.addAll(List.of(
                 "--detach",
                 "--tty",
-                "--network=" + network,
                 "--env=container=docker",
                 // systemd mounts file systems for itself and for the sandbox of the service.
                 "--cap-add=SYS_ADMIN",
@@ -61,10 +68,11 @@ final class SystemdHost implements AutoCloseable {
                 "--tmpfs=/run",
                 "--volume=" + directory + ":/host:ro",
                 "--volume=" + Checkout.ROOT.resolve("deploy/target/release") + ":/packages:ro",
-                RumorImage.DEBIAN,
+                image,
                 "sh",
                 "-ec",
-                BOOT);
+                BOOT));
+        id = Docker.execute(command, Map.of());
     }
 
     void awaitSystemd() {
@@ -76,6 +84,11 @@ final class SystemdHost implements AutoCloseable {
     void reboot() {
         Docker.run("restart", "--time", "0", id);
         awaitSystemd();
+    }
+
+    /// Returns at once, and the script ends with the host.
+    void start(String script) {
+        Docker.run("exec", "--detach", id, "bash", "-c", script);
     }
 
     String sh(String script) {

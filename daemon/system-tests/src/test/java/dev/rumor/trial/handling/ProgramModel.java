@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks a timeline against the three rules of `docs/guides/handled.md`. It knows which programs run because the test
+/// Checks a timeline against the three rules of `docs/reference/consumers.md`. It knows which programs run because the
+/// test
 /// has started and ended them. It never asks a daemon.
 final class ProgramModel {
 

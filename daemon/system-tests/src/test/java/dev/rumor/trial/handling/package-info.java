@@ -9,7 +9,7 @@
 /// | `History` | the sent records and the events of the handlers |
 /// | `Model` | finds the violations in a history |
 ///
-/// Two more tests check the rules of `docs/guides/handled.md` while hosts and processes come and go:
+/// Two more tests check the rules of `docs/reference/consumers.md` while hosts and processes come and go:
 ///
 /// | Class | Purpose |
 /// |---|---|

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// Repeats the measurements in docs/internals/maelstrom.md. Prints the median, minimum and maximum of several runs.
+/// Measures all workloads. Prints the median, minimum and maximum of several runs.
 final class MeasurementTable {
 
     private static final double ANY = Double.MAX_VALUE;

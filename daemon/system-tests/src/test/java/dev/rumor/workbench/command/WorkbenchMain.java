@@ -74,7 +74,7 @@ public final class WorkbenchMain implements Callable<Integer> {
 
     @Option(
             names = "--table",
-            description = "Repeat the measurements in docs/internals/maelstrom.md, with three runs of each, and twenty "
+            description = "Print a table of all workloads, with three runs of each, and twenty "
                     + "with network partitions. This takes about an hour. "
                     + "--runs sets another number of runs.")
     private boolean table;

@@ -20,17 +20,64 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Types the commands of the production guide on hosts that have their own network namespace and directory. Then
-/// runs the other example programs of the manual in that cluster.
+/// Builds a secured cluster on hosts that have their own network namespace and directory. Then runs the example
+/// programs of the manual in that cluster.
 @NullMarked
 @Tag("guides")
-class ProductionIT {
+class SecuredExamplesIT {
 
-    static final String PAGE = "docs/guides/production.md";
+    /// In the notation of the manual.
+    private static final String STEPS = """
+        ops$ umask 077
+        ops$ rumor init credentials --as ops --allow admin --token-file ops.token
+        created credentials/cluster.secret
+        created credentials/access
+        created ops.token
+        ops$ for host in n1 n2 n3; do scp -q credentials/* $host:; done
+        n1$ rumor daemon --secret-file cluster.secret --access-file access --http 0.0.0.0:7500 \\
+              --listen 10.0.0.1:7400 --seeds 10.0.0.1,10.0.0.2,10.0.0.3
+        n2$ rumor daemon --secret-file cluster.secret --access-file access --http 0.0.0.0:7500 \\
+              --listen 10.0.0.2:7400 --seeds 10.0.0.1,10.0.0.2,10.0.0.3
+        n3$ rumor daemon --secret-file cluster.secret --access-file access --http 0.0.0.0:7500 \\
+              --listen 10.0.0.3:7400 --seeds 10.0.0.1,10.0.0.2,10.0.0.3
+        n1$ curl -s http://127.0.0.1:7500/ready
+        ready
+        ops$ export RUMOR_NODE=10.0.0.1,10.0.0.2 RUMOR_TOKEN_FILE=ops.token
+        ops$ rumor doctor
+        ok: no findings, 3 of 3 members answered
+        ops$ rumor access grant ci --allow 'deploy shop/' --expires 90d > ci.token
+        rumor: granted ci on 3 of 3 members
+        ops$ mkdir -p config; printf 100 > config/rate
+        ops$ rumor deploy config --prefix shop/ --prune --message 'first values' --token-file ci.token
+        + shop/rate  100
+        deploying 1 key
+          nobody uses: shop/rate
+        ...
+        rollout 5c1f03ab52 completed
+        ops$ rumor set shop/rate 0 --token-file ci.token --node 10.0.0.3
+        rumor: permission denied: client 'ci' lacks the right 'set' for 'shop/rate'
+        ops$ rumor access grant shop --allow 'get shop/' | ssh n3 'umask 077; cat > shop.token'
+        rumor: granted shop on 3 of 3 members
+        n3$ export RUMOR_NODE=10.0.0.3 RUMOR_TOKEN_FILE=shop.token
+        n3$ RUMOR_URL=http://127.0.0.1:7500 python3 -c 'import rumor; print(rumor.Rumor().get("shop/rate"))'
+        100
+        n3$ rumor set carts/ada 3
+        rumor: permission denied: client 'shop' lacks the right 'set' for 'carts/ada'
+        ops$ rumor access change shop --allow 'get shop/ set carts/'
+        rumor: changed shop on 3 of 3 members
+        n3$ rumor set carts/ada 3 --wait all
+        n3~k3f9x2/ebnjl7dk1z40
+        ops$ rumor access revoke shop
+        rumor: revoked shop on 3 of 3 members
+        n3$ rumor get shop/rate
+        rumor: the node refused this client: the token was revoked
+        ops$ rumor backup keys.backup --force > keys.sha256
+        rumor: saved 2 keys, 2 history entries and 1 rollout of n1 at 2026-12-23T08:00:05.000Z
+        """;
 
     private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
-    /// The page uses `ssh` and `scp` only to write files, so the directory of a host replaces its server.
+    /// The steps use `ssh` and `scp` only to write files, so the directory of a host replaces its server.
     private static final String PROFILE = """
         exec 2>&1
         unset XDG_STATE_HOME
@@ -58,7 +105,7 @@ class ProductionIT {
         for (String name : List.of("n1", "n2", "n3", "n4", "ops")) {
             hosts.put(name, network.add(name, "ip address add 10.0.0." + (hosts.size() + 1) + "/24 dev lan0"));
             profiles.put(name, PROFILE);
-            for (String page : List.of("guides/applications", "guides/usage", "guides/feature-flags")) {
+            for (String page : List.of("guides/keys", "reference/clients", "guides/usage", "guides/feature-flags")) {
                 DocumentationIT.saveFiles(DocumentationPage.read("docs/" + page + ".md"), directory.resolve(name));
             }
         }
@@ -72,11 +119,8 @@ class ProductionIT {
     }
 
     @Test
-    void theGuideBuildsAClusterInWhichTheExamplesWork() throws IOException {
-        DocumentationPage.read(PAGE)
-                .blocks("console")
-                .flatMap(block -> block.examples().stream())
-                .forEach(this::type);
+    void theExamplesWorkWithGrantedTokens() throws IOException {
+        new DocumentationPage.Block("console", "", STEPS, 1).examples().forEach(this::type);
 
         for (String member : MEMBERS) {
             assertThat(directory.resolve(member + "/access")).content().doesNotContain("ci ", "shop ");
@@ -155,7 +199,7 @@ class ProductionIT {
     private void compare(DocumentationPage.Example example) {
         Program program = shell(example.host(), example.command());
         program.exitCode();
-        ExampleTerminals.assertOutput(example, program.outputLines());
+        new ExampleOutput().check(example, program.outputLines());
     }
 
     private String run(String host, String command) {
