@@ -13,7 +13,7 @@ info:
     While no other member is connected, each response has the header `Rumor-Out-Of-Contact` with the number of seconds
     since the last contact. A node that has never reached its cluster answers 503 instead of reporting absent keys.
 
-    To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
+    To protect the node from malicious web pages, requests with an unknown host name and writes from
     another web site are refused. A request without exactly one valid `Host` header is answered with 400.
 
     A URL must be UTF-8, and a body must not have a `Content-Range`. Otherwise the status is 400. The node ignores
