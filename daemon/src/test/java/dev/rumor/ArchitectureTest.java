@@ -94,6 +94,7 @@ class ArchitectureTest {
         state      | state protocol
         simulation | simulation state protocol
         wire       | wire api state protocol proto client
+        wire.mapping | wire.mapping api proto client
         storage    | storage net wire state protocol client.text
         security   | security api client
             access     | access security history api wire storage protocol client
@@ -143,7 +144,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         state   | entry store deletions map history apply sync cluster usage rollout
-        client  | text wire security protocol shared json cli
+        client  | text wire security shared json cli
         client.cli | common formats signing secrets template watch apply deploy
         host    | records feature watch keys
         storage | log keys legacy
@@ -371,7 +372,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        client      | ROOT text wire security protocol shared
+        client      | ROOT text wire security shared
         client/cli  | json cli cli.common cli.formats cli.signing cli.watch cli.deploy
         client/jobs | cli.secrets cli.template cli.apply
         """)
@@ -463,7 +464,7 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tcp, channel peers clients", "wire, frame records peers questions entries clients"})
+    @CsvSource({"tcp, channel peers clients", "wire, mapping frame records peers questions entries clients"})
     void theTransportHasOrderedPackages(String parent, String order) {
         aSubpackageUsesOnlyThoseBeforeIt(parent, order);
         noClasses()

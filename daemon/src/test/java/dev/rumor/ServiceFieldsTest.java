@@ -2,7 +2,9 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.ExternalNode;
+import dev.rumor.api.ServiceChange;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
@@ -12,15 +14,13 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.TaggedAddress;
 import dev.rumor.client.json.ServiceJson;
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.CatalogMapper;
-import dev.rumor.client.protocol.ServiceChange;
-import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.consul.definitions.DefinitionJson;
 import dev.rumor.consul.syntax.JsonFields;
 import dev.rumor.wire.entries.ExternalEntry;
 import dev.rumor.wire.entries.Registration;
 import dev.rumor.wire.entries.RegistrationCodec;
+import dev.rumor.wire.mapping.CatalogMapper;
+import dev.rumor.wire.mapping.ServiceMapper;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;

@@ -2,19 +2,15 @@ package dev.rumor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.protocol.ScopeMapper;
-import dev.rumor.client.wire.ScopeLimits;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyScopeTest {
 
-    private static final KeyScope SCOPE = new KeyScope(
+    static final KeyScope SCOPE = new KeyScope(
             List.of("a/", "b/"),
             Set.of("secret", "t.peb"),
             List.of("list/"),
@@ -31,18 +27,6 @@ class KeyScopeTest {
     })
     void selectsTheAffectingKeys(String changed, String affected) {
         assertThat(SCOPE.affected(List.of(changed.split(" ")))).containsExactly(affected.split(" "));
-    }
-
-    @Test
-    void onlyALargeScopeWidensInARequest() {
-        assertThat(ScopeMapper.fromProtobuf(KeyMessages.toProtobuf(SCOPE))).isEqualTo(SCOPE);
-        Set<String> many = IntStream.rangeClosed(0, ScopeLimits.MAX_ENTRIES)
-                .mapToObj(String::valueOf)
-                .collect(Collectors.toSet());
-        KeyScope large = new KeyScope(SCOPE.sources(), many, List.of(), List.of(), SCOPE.ignored(), Set.of());
-        assertThat(KeyMessages.toProtobuf(large).getNamesList()).isEmpty();
-        assertThat(ScopeMapper.fromProtobuf(KeyMessages.toProtobuf(large)).affected(List.of("a/secret", "a/other")))
-                .containsExactly("a/other");
     }
 
     @Test

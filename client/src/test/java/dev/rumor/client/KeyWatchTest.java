@@ -3,9 +3,6 @@ package dev.rumor.client;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.WATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.proto.client.v2.ClientReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +28,7 @@ class KeyWatchTest {
             daemon.on(WATCH, (request, connection) -> {
                 cursors.add(request.getWatch().getAfter());
                 boolean isFirst = cursors.size() == 1;
-                KeyBatch batch = new KeyBatch(isFirst ? List.of(first) : List.of(END), !isFirst);
-                connection.reply(request, ClientReply.newBuilder().setWatch(ProtobufMapper.toProtobuf(batch)));
+                connection.reply(request, isFirst ? WatchReplies.of(first) : WatchReplies.last(END));
                 if (isFirst) {
                     connection.close();
                 }

@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import dev.rumor.client.protocol.BackupPart;
 import java.util.concurrent.CompletableFuture;
 
 /// The parts of a backup file. The caller requests each part, so a slow client occupies no thread. The keys are those

@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import dev.rumor.client.protocol.RecordBatch;
 import org.jspecify.annotations.NullMarked;
 
 /// The records of a consumer for one connection. Long cursors are suffixes. If there are no records for two seconds, a

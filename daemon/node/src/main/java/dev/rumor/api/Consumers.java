@@ -7,7 +7,6 @@ import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.Handling;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.SentRecord;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.TrustedOrigins;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.TopicPatterns;
-import dev.rumor.client.protocol.RecordBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import dev.rumor.client.protocol.KeyBatch;
 import org.jspecify.annotations.NullMarked;
 
 /// The keys for one process of a watch with a name, which is a temporary job without files. The stream begins with all

@@ -1,7 +1,6 @@
 package dev.rumor.api;
 
 import dev.rumor.client.RecordView;
-import dev.rumor.client.protocol.RecordBatch;
 import java.util.function.Consumer;
 
 /// The records of each batch that a [Session] returns can also be visited without copying them.

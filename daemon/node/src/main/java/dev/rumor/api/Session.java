@@ -23,8 +23,6 @@ import dev.rumor.client.Status;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.AccessList;
 import dev.rumor.client.security.AccessStatement;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.rumor.api;
 
 import dev.rumor.client.KeyScope;
-import dev.rumor.client.protocol.KeyBatch;
 import org.jspecify.annotations.NullMarked;
 
 /// The command of a watcher. The member is healthy only after the command has succeeded with the staged values. Any

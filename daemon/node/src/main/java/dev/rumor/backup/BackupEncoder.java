@@ -1,7 +1,7 @@
 package dev.rumor.backup;
 
+import dev.rumor.api.BackupPart;
 import dev.rumor.backup.BackupFormat.Header;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.wire.Sha256;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.KeyEntry;

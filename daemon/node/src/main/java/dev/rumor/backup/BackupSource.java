@@ -1,8 +1,8 @@
 package dev.rumor.backup;
 
+import dev.rumor.api.BackupPart;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.security.AccessStatement;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.log.Origin;

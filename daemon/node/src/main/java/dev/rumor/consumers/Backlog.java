@@ -1,7 +1,7 @@
 package dev.rumor.consumers;
 
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.LogReader;

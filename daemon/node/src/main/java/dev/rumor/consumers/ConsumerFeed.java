@@ -2,8 +2,8 @@ package dev.rumor.consumers;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeLoop;
 import dev.rumor.host.records.EncodedRecords;

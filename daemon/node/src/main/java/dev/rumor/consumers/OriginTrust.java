@@ -1,6 +1,6 @@
 package dev.rumor.consumers;
 
-import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.ApiMapper;

@@ -2,12 +2,12 @@ package dev.rumor.node;
 
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NamedWatch;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ValueWatch;
-import dev.rumor.client.protocol.KeyBatch;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;

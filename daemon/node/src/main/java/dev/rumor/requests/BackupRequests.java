@@ -1,11 +1,11 @@
 package dev.rumor.requests;
 
 import dev.rumor.access.ClusterAccess;
+import dev.rumor.api.BackupPart;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.NodeException;
 import dev.rumor.backup.BackupSource;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.security.Rights;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
@@ -15,7 +16,6 @@ import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.TerminalText;

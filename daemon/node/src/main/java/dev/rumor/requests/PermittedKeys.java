@@ -1,9 +1,9 @@
 package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyEvent;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.watch.KeyWatcher;
 import java.util.List;

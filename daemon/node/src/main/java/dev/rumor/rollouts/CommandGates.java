@@ -1,6 +1,7 @@
 package dev.rumor.rollouts;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.client.ErrorCode;
@@ -9,7 +10,6 @@ import dev.rumor.client.KeyScope;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyUsage.CommandState;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.consumers.ProcessState;

@@ -1,11 +1,11 @@
 package dev.rumor.usage;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.watch.StagedKeys;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package dev.rumor.usage;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.host.watch.StagedKeys;
 import java.util.Iterator;
 import java.util.List;

@@ -3,6 +3,7 @@
 ///
 /// | Package | Purpose |
 /// |---|---|
+/// | `mapping` | the values of the client library, from and to the messages of the client protocol |
 /// | `frame` | frames, and the limits for untrusted bytes |
 /// | `records` | records, runs and cursors |
 /// | `peers` | the messages between nodes |

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.api.BackupPart;
 import dev.rumor.backup.BackupFormat.Header;
 import dev.rumor.backup.BackupFormat.Write;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.wire.Sha256;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;

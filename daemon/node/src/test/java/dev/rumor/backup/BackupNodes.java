@@ -2,13 +2,13 @@ package dev.rumor.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.api.BackupPart;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.BackupContent;
 import dev.rumor.node.Rumor;

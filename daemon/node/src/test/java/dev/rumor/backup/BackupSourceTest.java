@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.api.BackupPart;
 import dev.rumor.api.BackupStream;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.Principal;
@@ -15,7 +16,6 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.security.Rights;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.api.ConsumerConnection;
 import dev.rumor.api.ConsumerStream;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.Attempt;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerAck;
@@ -20,7 +21,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.SentRecord;
 import dev.rumor.client.TopicPatterns;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.keys.MemberEntries;

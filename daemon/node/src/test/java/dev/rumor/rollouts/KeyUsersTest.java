@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
@@ -23,7 +24,6 @@ import dev.rumor.client.KeyUsage.HostState;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.usage.Use;

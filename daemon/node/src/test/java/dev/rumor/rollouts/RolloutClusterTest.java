@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
@@ -28,7 +29,6 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.HostState;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.ListenerSubscription;
 import dev.rumor.node.Rumor;

@@ -2,10 +2,10 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.ConsumerStream;
 import dev.rumor.api.NodeException;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.json.JsonFormat;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.StreamedBody.Part;

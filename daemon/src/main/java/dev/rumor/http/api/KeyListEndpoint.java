@@ -1,12 +1,12 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;

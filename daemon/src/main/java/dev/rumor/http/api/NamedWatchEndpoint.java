@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NamedWatch;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ErrorCode;
@@ -10,7 +11,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;

@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.RecordBatch;
 import dev.rumor.api.Session;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
@@ -7,7 +8,6 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.json.JsonFormat;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.ApiRequest;

@@ -11,8 +11,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.WatchReplies;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -21,6 +20,7 @@ import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.WriteReply;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,11 +50,7 @@ public final class FakeKeys {
         }
 
         public Events send(KeyEvent... events) throws IOException {
-            return reply(new KeyBatch(List.of(events), false));
-        }
-
-        private Events reply(KeyBatch batch) throws IOException {
-            connection.reply(request, ClientReply.newBuilder().setWatch(ProtobufMapper.toProtobuf(batch)));
+            connection.reply(request, WatchReplies.of(events));
             return this;
         }
 
@@ -120,11 +116,16 @@ public final class FakeKeys {
                 }
             });
         }
-        events.reply(new KeyBatch(List.of(), true));
+        connection.reply(request, WatchReplies.last());
     }
 
     private void write(ClientRequest request, ClientConnection connection) throws IOException {
-        request.getWrite().getChangesList().forEach(each -> written.add(ProtobufMapper.fromProtobuf(each)));
+        for (var each : request.getWrite().getChangesList()) {
+            byte[] value = each.hasValue() ? each.getValue().toByteArray() : null;
+            Optional<String> expected = each.hasExpected() ? Optional.of(each.getExpected()) : Optional.empty();
+            written.add(new KeyChange(
+                    each.getKey(), value, Duration.ofMillis(each.getTtlMs()), each.getWhileUp(), expected));
+        }
         connection.reply(
                 request,
                 ClientReply.newBuilder()

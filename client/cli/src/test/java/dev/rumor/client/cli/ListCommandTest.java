@@ -9,10 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.WatchReplies;
 import dev.rumor.client.cli.Cli.Result;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.proto.client.v2.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -83,8 +81,7 @@ class ListCommandTest {
     private void loseConnectionAfter(List<KeyValue> values) {
         daemon.on(WATCH, (request, connection) -> {
             for (KeyValue each : values) {
-                KeyBatch batch = new KeyBatch(List.of(new KeyEvent.Changed(each)), false);
-                connection.reply(request, ClientReply.newBuilder().setWatch(ProtobufMapper.toProtobuf(batch)));
+                connection.reply(request, WatchReplies.of(new KeyEvent.Changed(each)));
             }
             connection.close();
         });

@@ -1,7 +1,7 @@
 package dev.rumor.host.records;
 
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.RecordRange;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.ReaderPosition.Unread;
 import dev.rumor.protocol.log.Origin;

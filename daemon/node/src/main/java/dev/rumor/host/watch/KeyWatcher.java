@@ -1,11 +1,11 @@
 package dev.rumor.host.watch;
 
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.map.ReadableMarks;

@@ -1,13 +1,13 @@
 package dev.rumor.tcp.clients;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Reclaimable;
 import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceInstance;
-import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.wire.clients.Request;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package dev.rumor.tcp.clients;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.JobWatch;
+import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WatcherState;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyScope;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.wire.clients.Request;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

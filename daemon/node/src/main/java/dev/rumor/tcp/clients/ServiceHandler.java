@@ -1,9 +1,9 @@
 package dev.rumor.tcp.clients;
 
+import dev.rumor.api.CatalogBatch;
+import dev.rumor.api.ServiceChange;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.wire.clients.Request;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,10 +1,10 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.HistoryMapper;
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.RevertRequest;
+import dev.rumor.wire.mapping.HistoryMapper;
+import dev.rumor.wire.mapping.ProtobufMapper;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests that restore or remove earlier values.

@@ -1,6 +1,10 @@
 package dev.rumor.wire.clients;
 
+import dev.rumor.api.BackupPart;
+import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.Consumers.OriginReport;
+import dev.rumor.api.KeyBatch;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
@@ -9,10 +13,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.BackupPart;
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.proto.client.v2.ClientReply;
 import java.time.Duration;
 import java.util.List;

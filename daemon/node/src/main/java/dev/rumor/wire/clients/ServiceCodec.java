@@ -1,12 +1,12 @@
 package dev.rumor.wire.clients;
 
 import dev.rumor.client.ServiceLimits;
-import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.ServiceSpec;
 import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.mapping.ServiceMapper;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the requests of clients about services.

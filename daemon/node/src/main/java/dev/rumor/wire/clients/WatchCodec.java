@@ -2,13 +2,13 @@ package dev.rumor.wire.clients;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.rumor.api.JobWatch;
-import dev.rumor.client.protocol.ScopeMapper;
 import dev.rumor.client.wire.ScopeLimits;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.ScopeReport;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.state.entry.Change;
 import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.mapping.ScopeMapper;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

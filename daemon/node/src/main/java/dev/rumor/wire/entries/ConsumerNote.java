@@ -2,8 +2,8 @@ package dev.rumor.wire.entries;
 
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.protocol.ConsumerMapper;
 import dev.rumor.proto.entries.v1.NotesFile;
+import dev.rumor.wire.mapping.ConsumerMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static dev.rumor.wire.frame.FieldChecks.checkRange;
 import static dev.rumor.wire.frame.FieldChecks.decodeAll;
 
 import dev.rumor.client.Finding;
-import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.proto.peer.v2.DoctorAnswer;
 import dev.rumor.proto.peer.v2.DoctorQuery;
 import dev.rumor.protocol.log.Origin;
@@ -13,6 +12,7 @@ import dev.rumor.wire.frame.FieldChecks;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.frame.ProtobufCodec;
+import dev.rumor.wire.mapping.DoctorMapper;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

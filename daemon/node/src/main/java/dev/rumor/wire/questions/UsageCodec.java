@@ -2,7 +2,6 @@ package dev.rumor.wire.questions;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.rumor.client.KeyUsage;
-import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.peer.v2.ClientsQuery;
 import dev.rumor.proto.peer.v2.ForgetQuery;
@@ -12,6 +11,7 @@ import dev.rumor.proto.peer.v2.UsesQuery;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.usage.Use;
 import dev.rumor.wire.frame.FieldLimits;
+import dev.rumor.wire.mapping.UsageMapper;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

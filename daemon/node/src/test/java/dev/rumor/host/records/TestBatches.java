@@ -1,7 +1,7 @@
 package dev.rumor.host.records;
 
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.RecordRange;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.protocol.log.Run;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.rumor.host.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.api.KeyBatch;
 import dev.rumor.client.KeyEvent;
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Change;

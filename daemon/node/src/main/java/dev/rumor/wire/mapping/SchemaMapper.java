@@ -1,4 +1,4 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;

@@ -2,11 +2,11 @@ package dev.rumor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.protocol.HealthMapper;
-import dev.rumor.client.protocol.ProtobufMapper;
-import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.StatusReply;
+import dev.rumor.wire.mapping.HealthMapper;
+import dev.rumor.wire.mapping.ProtobufMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
+import dev.rumor.api.ServiceChange;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;

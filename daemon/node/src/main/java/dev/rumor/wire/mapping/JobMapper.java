@@ -1,4 +1,4 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
 import dev.rumor.client.JobFiles;
 import dev.rumor.client.JobReport;

@@ -2,4 +2,4 @@
 /// The other side is in the classes `*Messages` of [dev.rumor.client], which are not public.
 ///
 /// This package is internal and can change in any release.
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;

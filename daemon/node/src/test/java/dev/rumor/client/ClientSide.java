@@ -1,9 +1,8 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.CatalogBatch;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.protocol.RolloutCall;
-import dev.rumor.client.protocol.ServiceChange;
+import dev.rumor.api.CatalogBatch;
+import dev.rumor.api.KeyBatch;
+import dev.rumor.api.ServiceChange;
 import dev.rumor.proto.client.v2.AcknowledgeRequest;
 import dev.rumor.proto.client.v2.AttemptRequest;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -22,6 +21,7 @@ import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteRequest;
+import dev.rumor.wire.mapping.RolloutCall;
 import java.util.List;
 import java.util.Map;
 

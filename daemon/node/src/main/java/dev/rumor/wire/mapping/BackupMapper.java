@@ -1,6 +1,7 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.rumor.api.BackupPart;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.proto.client.v2.BackupEnd;
 import dev.rumor.proto.client.v2.BackupReply;

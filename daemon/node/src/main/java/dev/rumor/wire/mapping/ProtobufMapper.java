@@ -1,6 +1,8 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.rumor.api.KeyBatch;
+import dev.rumor.api.RecordBatch;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;

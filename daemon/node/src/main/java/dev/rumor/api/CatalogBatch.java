@@ -1,4 +1,4 @@
-package dev.rumor.client.protocol;
+package dev.rumor.api;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceInstance;

@@ -1,5 +1,6 @@
-package dev.rumor.client.protocol;
+package dev.rumor.wire.mapping;
 
+import dev.rumor.api.CatalogBatch;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
