@@ -145,7 +145,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
         state   | entry store deletions map history apply sync cluster usage rollout
         client  | text wire security shared json cli
-        client.cli | common formats signing secrets template watch apply deploy
+        client  | cli.common cli.formats cli.signing jobs.secrets jobs.template cli.watch jobs cli.deploy
         host    | records feature watch keys
         storage | log keys legacy
         """)
@@ -374,7 +374,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
         client      | ROOT text wire security shared
         client/cli  | json cli cli.common cli.formats cli.signing cli.watch cli.deploy
-        client/jobs | cli.secrets cli.template cli.apply
+        client/jobs | jobs.secrets jobs.template jobs
         """)
     void aModuleOfTheClientHasExactlyThesePackages(String module, String names) {
         String[] packages = Stream.of(names.split(" "))
@@ -446,7 +446,7 @@ class ArchitectureTest {
 
     @Test
     void onlyTheTemplatesUsePebble() {
-        onlyIn("io.pebbletemplates..", resideInAPackage("dev.rumor.client.cli.template"))
+        onlyIn("io.pebbletemplates..", resideInAPackage("dev.rumor.client.jobs.template"))
                 .check(CLASSES);
     }
 

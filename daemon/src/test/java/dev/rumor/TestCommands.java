@@ -2,9 +2,9 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.cli.apply.JobProgram;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.jobs.JobProgram;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestTimeout;
 import java.io.ByteArrayInputStream;

@@ -2,9 +2,9 @@ package dev.rumor.commands;
 
 import dev.rumor.backup.BackupFiles;
 import dev.rumor.client.cli.RestoreCommand;
-import dev.rumor.client.cli.apply.JobProgram;
 import dev.rumor.client.cli.common.CommandLineSetup;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.jobs.JobProgram;
 import dev.rumor.node.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,0 +1,75 @@
+package dev.rumor.client.jobs;
+
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.JobFiles;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.Sidecar;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
+
+/// Makes the daemon forget the jobs whose files are gone. A thread of its own repeats the request while the daemon is
+/// away, and until the removed jobs have disconnected.
+@NullMarked
+final class JobRetention implements AutoCloseable {
+
+    private static final long RETRY_MILLIS = 2_000;
+
+    /// Five minutes, in which a rolling update ends the previous pod. A job that is connected for longer belongs to
+    /// another program with the same path.
+    private static final int MAX_ANSWERS = 150;
+
+    /// At a boot, the volume with the files can be mounted after the start.
+    private static final long MOUNT_MILLIS = 30_000;
+
+    private final Sidecar sidecar;
+    private @Nullable JobFiles current;
+    private @Nullable Thread thread;
+
+    JobRetention(Sidecar sidecar) {
+        this.sidecar = sidecar;
+    }
+
+    synchronized void set(JobFiles files) {
+        if (!files.equals(current) && files.definitions().size() <= JobFiles.MAX_DEFINITIONS) {
+            long delay = thread == null && files.definitions().isEmpty() ? MOUNT_MILLIS : 0;
+            close();
+            current = files;
+            thread = new Thread(() -> repeat(files, delay), "rumor-job-retention");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /// The next call of [#set] repeats the request, also for the same files.
+    synchronized void forget() {
+        current = null;
+    }
+
+    private void repeat(JobFiles files, long delayMillis) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
+        for (int answers = 0; answers < MAX_ANSWERS && !Thread.currentThread().isInterrupted(); ) {
+            try (RumorClient client = sidecar.node().connect()) {
+                if (client.retainJobs(files, sidecar.process())) {
+                    return;
+                }
+                answers++;
+            } catch (RumorException | ParameterException e) {
+                // A daemon of release 0.5 remembers no jobs. The jobs log each other cause.
+                if (e instanceof RumorException known && known.code() == ErrorCode.NEEDS_UPGRADE) {
+                    return;
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+    }
+}
