@@ -145,7 +145,8 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
         state   | entry store deletions map history apply sync cluster usage rollout
         client  | text wire security shared json cli
-        client  | cli.common cli.formats cli.signing jobs.secrets jobs.template cli.watch jobs cli.deploy
+        client  | cli.common cli.formats cli.signing jobs.secrets jobs.template \
+        cli.state cli.files cli.watch jobs cli.deploy
         host    | records feature watch keys
         storage | log keys legacy
         """)
@@ -373,7 +374,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         client      | ROOT text wire security shared
-        client/cli  | json cli cli.common cli.formats cli.signing cli.watch cli.deploy
+        client/cli  | json cli cli.common cli.formats cli.signing cli.state cli.files cli.watch cli.deploy
         client/jobs | jobs.secrets jobs.template jobs
         """)
     void aModuleOfTheClientHasExactlyThesePackages(String module, String names) {

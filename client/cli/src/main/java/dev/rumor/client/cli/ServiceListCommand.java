@@ -10,7 +10,7 @@ import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
-import dev.rumor.client.cli.watch.InstanceLine;
+import dev.rumor.client.cli.state.InstanceLine;
 import dev.rumor.client.json.ServiceJson;
 import java.util.List;
 import java.util.stream.Collectors;

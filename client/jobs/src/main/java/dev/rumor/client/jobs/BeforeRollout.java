@@ -1,8 +1,8 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.cli.watch.KeyState;
-import dev.rumor.client.cli.watch.KeyWrites;
+import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.cli.state.KeyWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
-import dev.rumor.client.cli.watch.DirectoryInUseException;
+import dev.rumor.client.cli.files.DirectoryInUseException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.rumor.client.jobs;
 
-import dev.rumor.client.cli.watch.InstanceList;
+import dev.rumor.client.cli.state.InstanceList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.files.FileLayout;
+import dev.rumor.client.cli.files.FilePaths;
+import dev.rumor.client.cli.files.FileSet;
 import dev.rumor.client.cli.formats.KeyDiff;
-import dev.rumor.client.cli.watch.FileLayout;
-import dev.rumor.client.cli.watch.FilePaths;
-import dev.rumor.client.cli.watch.FileSet;
 import dev.rumor.client.text.HiddenValues;
 import java.io.IOException;
 import java.nio.file.Files;

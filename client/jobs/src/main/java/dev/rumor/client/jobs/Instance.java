@@ -2,8 +2,8 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
-import dev.rumor.client.cli.watch.InstanceLine;
-import dev.rumor.client.cli.watch.InstanceList;
+import dev.rumor.client.cli.state.InstanceLine;
+import dev.rumor.client.cli.state.InstanceList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.common.GracefulStop;
-import dev.rumor.client.cli.watch.FileWrites;
-import dev.rumor.client.cli.watch.KeyState;
+import dev.rumor.client.cli.files.FileWrites;
+import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.security.LocalTokens;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,9 +2,9 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.JobReport;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.cli.state.KeyState;
+import dev.rumor.client.cli.state.KeyWrites;
 import dev.rumor.client.cli.watch.CommandGate;
-import dev.rumor.client.cli.watch.KeyState;
-import dev.rumor.client.cli.watch.KeyWrites;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.KeyScope;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.files.FileSet;
+import dev.rumor.client.cli.files.FileWrites;
+import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.watch.CommandGate;
-import dev.rumor.client.cli.watch.FileSet;
-import dev.rumor.client.cli.watch.FileWrites;
 import dev.rumor.client.cli.watch.HostLookups;
-import dev.rumor.client.cli.watch.KeyState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

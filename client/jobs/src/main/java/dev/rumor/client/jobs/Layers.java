@@ -2,7 +2,7 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.watch.KeyState;
+import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.ManifestKey;

@@ -1,8 +1,8 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.files.FileSet;
 import dev.rumor.client.cli.watch.ChangeCommand;
-import dev.rumor.client.cli.watch.FileSet;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.watch.FilePaths;
+import dev.rumor.client.cli.files.FilePaths;
 import dev.rumor.client.jobs.secrets.Secrets;
 import dev.rumor.client.jobs.template.TemplateData;
 import dev.rumor.client.jobs.template.TemplateException;

@@ -5,7 +5,7 @@ import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Sidecar;
-import dev.rumor.client.cli.watch.FilePaths;
+import dev.rumor.client.cli.files.FilePaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.rumor.client.jobs;
 
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.watch.FileWrites;
+import dev.rumor.client.cli.files.FileWrites;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.rumor.client.jobs;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.watch.FileWrites;
+import dev.rumor.client.cli.files.FileWrites;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

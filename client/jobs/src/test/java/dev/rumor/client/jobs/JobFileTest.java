@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.LocalHost;
 import dev.rumor.client.Pacing;
-import dev.rumor.client.cli.watch.FileLayout.Rule;
+import dev.rumor.client.cli.files.FileLayout.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

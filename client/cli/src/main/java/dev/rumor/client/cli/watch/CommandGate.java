@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.cli.state.KeyState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

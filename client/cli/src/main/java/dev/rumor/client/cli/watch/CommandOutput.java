@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.cli.files.FileWrites;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.watch;
 
-import dev.rumor.client.cli.watch.InstanceList.Line;
+import dev.rumor.client.cli.state.InstanceList;
+import dev.rumor.client.cli.state.InstanceList.Line;
 import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.util.ArrayList;

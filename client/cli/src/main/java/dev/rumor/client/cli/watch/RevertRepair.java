@@ -1,6 +1,9 @@
 package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.cli.files.KeyFiles;
+import dev.rumor.client.cli.files.PastAttempts;
+import dev.rumor.client.cli.state.KeyState;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

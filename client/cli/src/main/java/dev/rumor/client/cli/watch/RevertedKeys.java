@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.state.KeyState;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;

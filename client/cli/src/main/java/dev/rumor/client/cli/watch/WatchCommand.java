@@ -15,6 +15,7 @@ import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.Hangup;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.state.KeyStateReader;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.TerminalText;

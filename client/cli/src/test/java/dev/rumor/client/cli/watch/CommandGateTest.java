@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.watch.CommandGate.Failure;
 import dev.rumor.client.cli.watch.CommandGate.Report;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.watch.InstanceFallback.Result;
 import java.io.IOException;
 import java.util.ArrayList;

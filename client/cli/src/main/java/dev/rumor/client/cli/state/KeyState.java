@@ -1,0 +1,88 @@
+package dev.rumor.client.cli.state;
+
+import dev.rumor.client.KeyValue;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// All keys of a watch with their values, at one moment.
+///
+/// @param id the same on all hosts that have the same values from the same writes
+/// @param hadKeys whether the watch has received any value; otherwise, the node may have lost its data
+/// @param liveCursor describes these values, also if the watch had no keys
+/// @param withdrawals how often a rollout has withdrawn its values since the watch began
+/// @param instances the lines of the only value, in a watch of a service
+public record KeyState(
+        String id,
+        SortedMap<String, byte[]> values,
+        boolean hadKeys,
+        String cursor,
+        String liveCursor,
+        int withdrawals,
+        KeyWrites writes,
+        InstanceList instances) {
+
+    private static final int ID_BYTES = 6;
+
+    public KeyState(
+            String id,
+            SortedMap<String, byte[]> values,
+            boolean hadKeys,
+            String cursor,
+            String liveCursor,
+            int withdrawals) {
+        this(id, values, hadKeys, cursor, liveCursor, withdrawals, KeyWrites.NONE, InstanceList.NONE);
+    }
+
+    public static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys, String cursor) {
+        MessageDigest digest = sha256();
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        keys.forEach((key, value) -> {
+            digest.update((key + "\n" + value.id() + "\n").getBytes(StandardCharsets.UTF_8));
+            values.put(key, value.value());
+        });
+        String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
+        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor, cursor, 0);
+    }
+
+    public KeyState at(String newLiveCursor, int newWithdrawals) {
+        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals, writes, instances);
+    }
+
+    KeyState with(KeyWrites newWrites) {
+        return new KeyState(id, values, hadKeys, cursor, liveCursor, withdrawals, newWrites, instances);
+    }
+
+    /// A state with one value that is not the result of a write.
+    public static KeyState of(InstanceList instances) {
+        byte[] value = instances.content().getBytes(StandardCharsets.UTF_8);
+        String id = HexFormat.of().formatHex(sha256().digest(value), 0, ID_BYTES);
+        SortedMap<String, byte[]> values =
+                Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(instances.key(), value)));
+        return new KeyState(id, values, true, "", "", 0, KeyWrites.NONE, instances);
+    }
+
+    /// After a lost connection, the watch can repeat a state.
+    public boolean repeats(KeyState earlier) {
+        return id.equals(earlier.id)
+                && hadKeys == earlier.hadKeys
+                && writes.readable().equals(earlier.writes.readable());
+    }
+
+    public static String hash(byte[] content) {
+        return HexFormat.of().formatHex(sha256().digest(content));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java runtime has SHA-256", e);
+        }
+    }
+}
