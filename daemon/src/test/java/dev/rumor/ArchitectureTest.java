@@ -46,7 +46,9 @@ class ArchitectureTest {
             "simulation",
             "wire",
             "storage",
-            "history",
+            "keys.replica",
+            "keys.watch",
+            "keys.history",
             "backup",
             "host",
             "api",
@@ -56,7 +58,7 @@ class ArchitectureTest {
             "consumers",
             "doctor",
             "usage",
-            "schema",
+            "keys.schema",
             "net",
             "security",
             "access",
@@ -97,28 +99,29 @@ class ArchitectureTest {
         wire.mapping | wire.mapping api proto client
         storage    | storage net wire state protocol client.text
         security   | security api client
-            access     | access security history api wire storage protocol client
+        access     | access security keys.history api wire storage protocol client
         tcp        | tcp api net security host wire storage protocol client
-        history    | history api net storage state protocol client
-        host       | host schema history api net wire storage state protocol client
+        keys.history | keys.history api net storage state protocol client
+        host       | host api net wire storage state protocol client
+        keys       | keys host api net wire storage state protocol client
         api        | api protocol.log client
-        backup     | backup access history api host storage state protocol client
-        requests   | requests consumers jobs restarts access usage schema doctor backup history rollouts services api \
-                     security host wire state protocol client
-        services   | services api net security host wire protocol client
-        rollouts   | rollouts usage services api net security host wire state protocol client
-        consumers  | consumers api host wire storage state protocol client
-        jobs       | jobs consumers doctor usage api host wire state protocol client
-        restarts   | restarts jobs consumers doctor services api host wire protocol client
-        doctor     | doctor access api security host wire state protocol client
-        usage      | usage api net host wire storage state protocol client
-        schema     | schema api state client
+        backup     | backup access keys.history api keys.replica keys.watch host storage state protocol client
+        requests   | requests consumers jobs restarts access usage keys.schema doctor backup keys.history rollouts \
+                     services api security keys.replica keys.watch host wire state protocol client
+        services   | services api net security keys.replica keys.watch host wire protocol client
+        rollouts   | rollouts usage services api net security keys.replica keys.watch host wire state protocol client
+        consumers  | consumers api keys.replica keys.watch host wire storage state protocol client
+        jobs       | jobs consumers doctor usage api keys.replica keys.watch host wire state protocol client
+        restarts   | restarts jobs consumers doctor services api keys.replica keys.watch host wire protocol client
+        doctor     | doctor access api security keys.replica keys.watch host wire state protocol client
+        usage      | usage api net keys.replica keys.watch host wire storage state protocol client
+        keys.schema | keys.schema api state client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access consumers jobs restarts doctor rollouts usage history services requests api net \
-                     security settings tcp host wire storage state protocol client
+        node       | node access consumers jobs restarts doctor rollouts usage keys.history services requests api net \
+                     security settings tcp keys.replica keys.watch host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client
@@ -147,7 +150,8 @@ class ArchitectureTest {
         client  | text wire security shared json cli
         client  | cli.common cli.formats cli.signing jobs.secrets jobs.template \
         cli.state cli.files cli.watch jobs cli.deploy
-        host    | records feature watch keys
+        host    | records feature
+        keys    | history schema watch replica
         storage | log keys legacy
         """)
     void aSubpackageUsesOnlyThoseBeforeIt(String parent, String order) {
@@ -176,7 +180,7 @@ class ArchitectureTest {
                 .resideInAPackage("dev.rumor.tcp..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("dev.rumor.host.keys..", "dev.rumor.host.watch..", "dev.rumor.storage.keys..")
+                .resideInAnyPackage("dev.rumor.keys..", "dev.rumor.storage.keys..")
                 .check(CLASSES);
     }
 

@@ -2,7 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.security.Rights;
-import dev.rumor.history.KeyHistory;
+import dev.rumor.keys.history.KeyHistory;
 import dev.rumor.state.Replica;
 import java.util.List;
 

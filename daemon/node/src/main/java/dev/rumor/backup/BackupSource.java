@@ -4,7 +4,7 @@ import dev.rumor.api.BackupPart;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.AccessStatement;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.entry.Entries;

@@ -1,6 +1,6 @@
 package dev.rumor.consumers;
 
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.questions.ConsumerCodec;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.host.Callback;
 import dev.rumor.host.TypedQuestion;
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.ProgramEntry;

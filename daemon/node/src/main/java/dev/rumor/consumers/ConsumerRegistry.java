@@ -2,9 +2,9 @@ package dev.rumor.consumers;
 
 import dev.rumor.client.Wait;
 import dev.rumor.host.feature.FeatureHost;
-import dev.rumor.host.keys.KeyValues;
-import dev.rumor.host.keys.MemberEntries;
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.KeyValues;
+import dev.rumor.keys.replica.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.query.MemberQueries;

@@ -7,7 +7,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.host.ConsumerCounts;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;
-import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.query.MemberQueries;

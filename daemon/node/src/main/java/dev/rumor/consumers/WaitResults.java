@@ -2,7 +2,7 @@ package dev.rumor.consumers;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerResult.State;
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.ProgramEntry;
 import dev.rumor.wire.questions.ConsumerCodec.Result;

@@ -10,7 +10,7 @@ import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.feature.NodeFeature;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.security.NodeSecurity;

@@ -9,7 +9,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.MemberFault;
 import dev.rumor.host.KeyLimit;
 import dev.rumor.host.NodeState;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.log.Origin;

@@ -6,7 +6,7 @@ import dev.rumor.client.JobStatus;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.host.ApiMapper;
-import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;

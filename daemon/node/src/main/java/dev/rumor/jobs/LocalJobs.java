@@ -14,7 +14,7 @@ import dev.rumor.client.Pacing;
 import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.ConsumerRegistry;
 import dev.rumor.doctor.WatcherStates;
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedJob;

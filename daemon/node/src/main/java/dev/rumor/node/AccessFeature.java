@@ -1,12 +1,12 @@
 package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
-import dev.rumor.history.HistoryOptions;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.host.feature.NodeFeature;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.history.HistoryOptions;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;

@@ -1,8 +1,8 @@
 package dev.rumor.node;
 
 import dev.rumor.client.Address;
-import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.records.ReadableLogs;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Settings.Gossip;
 import dev.rumor.protocol.Settings.Retention;

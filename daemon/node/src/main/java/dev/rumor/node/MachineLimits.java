@@ -1,7 +1,7 @@
 package dev.rumor.node;
 
-import dev.rumor.history.HistoryOptions;
 import dev.rumor.host.KeyMemory;
+import dev.rumor.keys.history.HistoryOptions;
 import dev.rumor.state.entry.Limits;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -5,7 +5,7 @@ import dev.rumor.api.KeyBatch;
 import dev.rumor.api.Principal;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.watch.KeyWatcher;
+import dev.rumor.keys.watch.KeyWatcher;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;

@@ -14,7 +14,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.KeyPattern;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
-import dev.rumor.host.keys.RolloutAccess;
+import dev.rumor.keys.replica.RolloutAccess;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.rollouts.DeployTurns;
 import dev.rumor.state.entry.Attributes;

@@ -12,7 +12,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.HostState;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.security.Rights;
-import dev.rumor.history.KeyHistory;
+import dev.rumor.keys.history.KeyHistory;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.rollout.ClientAction;

@@ -14,7 +14,7 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.wire.OlderServices;
-import dev.rumor.history.RequestChanges;
+import dev.rumor.keys.history.RequestChanges;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
 import dev.rumor.services.catalog.PublishedCatalog;

@@ -8,7 +8,7 @@ import dev.rumor.client.shared.Manifest;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.shared.SignedSets;
 import dev.rumor.client.text.ManifestKey;
-import dev.rumor.host.keys.MemberEntries.Known;
+import dev.rumor.keys.replica.MemberEntries.Known;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StateMap;

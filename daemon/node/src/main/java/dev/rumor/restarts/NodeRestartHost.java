@@ -8,7 +8,7 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.consumers.MemberList;
 import dev.rumor.host.TypedQuestion;
 import dev.rumor.host.feature.FeatureHost;
-import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.query.MemberQueries;

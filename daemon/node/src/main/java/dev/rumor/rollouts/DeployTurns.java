@@ -6,7 +6,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question.Topic;

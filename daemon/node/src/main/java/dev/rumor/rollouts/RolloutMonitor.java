@@ -5,7 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.host.RolloutCounts;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.state.rollout.RolloutProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import java.time.Duration;

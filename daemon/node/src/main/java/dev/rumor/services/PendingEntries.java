@@ -1,6 +1,6 @@
 package dev.rumor.services;
 
-import dev.rumor.host.keys.OwnedEntries.Value;
+import dev.rumor.keys.replica.OwnedEntries.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;

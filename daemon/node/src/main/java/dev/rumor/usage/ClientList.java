@@ -5,7 +5,7 @@ import dev.rumor.client.KeyUsage.Client;
 import dev.rumor.client.KeyUsage.Command;
 import dev.rumor.client.KeyUsage.Kind;
 import dev.rumor.client.KeyUsage.Received;
-import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.wire.questions.UsageCodec.ClientsQuestion;
 import java.time.Instant;
 import java.util.ArrayList;

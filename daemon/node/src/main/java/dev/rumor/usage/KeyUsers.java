@@ -5,7 +5,7 @@ import dev.rumor.client.KeyUsage.Host;
 import dev.rumor.client.KeyUsage.HostState;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.Callback;
-import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.MemberQueries;

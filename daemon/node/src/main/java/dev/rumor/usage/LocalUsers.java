@@ -5,7 +5,7 @@ import dev.rumor.api.Principal;
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.text.ManifestKey;
-import dev.rumor.host.watch.ShownKeys;
+import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.query.MemberQueries;

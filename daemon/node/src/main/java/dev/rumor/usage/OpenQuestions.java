@@ -3,7 +3,7 @@ package dev.rumor.usage;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.host.TypedQuestion;
-import dev.rumor.host.watch.SerialExecutor;
+import dev.rumor.keys.watch.SerialExecutor;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question.Topic;

@@ -7,7 +7,7 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.watch.StagedKeys;
+import dev.rumor.keys.watch.StagedKeys;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.rumor.usage;
 import dev.rumor.api.Batches;
 import dev.rumor.api.KeyBatch;
 import dev.rumor.client.KeyValue;
-import dev.rumor.host.watch.StagedKeys;
+import dev.rumor.keys.watch.StagedKeys;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -23,7 +23,7 @@ import dev.rumor.client.SentRecord;
 import dev.rumor.client.TopicPatterns;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.LoopQueryHost;
-import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.cluster.Removal;

@@ -1,7 +1,7 @@
 package dev.rumor.host;
 
-import dev.rumor.history.HistoryOptions;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.history.HistoryOptions;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.state.entry.Limits;
 import java.time.Duration;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.rumor.client.JobReport.Result;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.keys.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.questions.JobCodec;

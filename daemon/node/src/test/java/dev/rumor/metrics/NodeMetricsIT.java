@@ -12,7 +12,7 @@ import dev.rumor.client.RecordConsumer;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
-import dev.rumor.host.keys.OwnedEntries;
+import dev.rumor.keys.replica.OwnedEntries;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestJob;
 import dev.rumor.node.TestNodes;

@@ -3,7 +3,7 @@ package dev.rumor.node;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.TestKeys;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.keys.replica.KeyValues;
 import dev.rumor.protocol.Event;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.log.Store;

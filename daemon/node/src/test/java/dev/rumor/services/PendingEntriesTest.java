@@ -2,7 +2,7 @@ package dev.rumor.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.host.keys.OwnedEntries.Value;
+import dev.rumor.keys.replica.OwnedEntries.Value;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Lifetime;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.keys.OwnedEntries;
+import dev.rumor.keys.replica.OwnedEntries;
 import dev.rumor.services.registry.WaitingRequests;
 import dev.rumor.wire.entries.ExternalEntry;
 import java.util.Map;

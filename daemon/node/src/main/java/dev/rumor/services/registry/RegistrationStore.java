@@ -4,7 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceLimits;
-import dev.rumor.host.keys.OwnedEntries;
+import dev.rumor.keys.replica.OwnedEntries;
 import dev.rumor.wire.entries.Registration;
 import dev.rumor.wire.entries.RegistrationCodec;
 import java.nio.charset.StandardCharsets;

@@ -94,7 +94,7 @@ public final class ConsumerCodec {
         }
     }
 
-    /// @param entriesHash see [dev.rumor.host.keys.MemberEntries#hash]; empty for a member of release 0.6
+    /// @param entriesHash see [dev.rumor.keys.replica.MemberEntries#hash]; empty for a member of release 0.6
     public record Results(List<Result> all, OptionalLong entriesHash) {}
 
     /// @param client empty for an admin

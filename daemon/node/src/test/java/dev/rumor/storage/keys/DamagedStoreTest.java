@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.KeyValue;
-import dev.rumor.history.HistoryHost;
+import dev.rumor.keys.history.HistoryHost;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.FaultyDisk;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.history.HistoryHost;
+import dev.rumor.keys.history.HistoryHost;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
