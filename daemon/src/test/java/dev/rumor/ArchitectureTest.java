@@ -55,7 +55,7 @@ class ArchitectureTest {
             "requests",
             "services",
             "rollouts",
-            "consumers",
+            "broadcasts",
             "doctor",
             "usage",
             "keys.schema",
@@ -106,13 +106,13 @@ class ArchitectureTest {
         keys       | keys host api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup access keys.history api keys.replica keys.watch host storage state protocol client
-        requests   | requests consumers jobs restarts access usage keys.schema doctor backup keys.history rollouts \
+        requests   | requests broadcasts jobs restarts access usage keys.schema doctor backup keys.history rollouts \
                      services api security keys.replica keys.watch host wire state protocol client
         services   | services api net security keys.replica keys.watch host wire protocol client
         rollouts   | rollouts usage services api net security keys.replica keys.watch host wire state protocol client
-        consumers  | consumers api keys.replica keys.watch host wire storage state protocol client
-        jobs       | jobs consumers doctor usage api keys.replica keys.watch host wire state protocol client
-        restarts   | restarts jobs consumers doctor services api keys.replica keys.watch host wire protocol client
+        broadcasts | broadcasts api keys.replica keys.watch host wire storage state protocol client
+        jobs       | jobs broadcasts doctor usage api keys.replica keys.watch host wire state protocol client
+        restarts   | restarts jobs broadcasts doctor services api keys.replica keys.watch host wire protocol client
         doctor     | doctor access api security keys.replica keys.watch host wire state protocol client
         usage      | usage api net keys.replica keys.watch host wire storage state protocol client
         keys.schema | keys.schema api state client
@@ -120,8 +120,8 @@ class ArchitectureTest {
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node access consumers jobs restarts doctor rollouts usage keys.history services requests api net \
-                     security settings tcp keys.replica keys.watch host wire storage state protocol client
+        node       | node access broadcasts jobs restarts doctor rollouts usage keys.history services requests api \
+                     net security settings tcp keys.replica keys.watch host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client

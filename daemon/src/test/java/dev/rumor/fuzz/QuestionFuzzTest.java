@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.Message;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry;
 import dev.rumor.client.ConsumerMessages;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerResult;
@@ -17,7 +18,6 @@ import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.DoctorJson;
 import dev.rumor.client.json.UsageJson;
 import dev.rumor.client.security.AccessStatement;
-import dev.rumor.consumers.ConsumerRegistry;
 import dev.rumor.host.TypedQuestion;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;

@@ -1,6 +1,6 @@
 package dev.rumor.jobs;
 
-import dev.rumor.consumers.Awaited;
+import dev.rumor.broadcasts.consumers.Awaited;
 import dev.rumor.protocol.query.Question;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.questions.ConsumerCodec;

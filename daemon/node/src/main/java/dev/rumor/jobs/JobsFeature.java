@@ -1,11 +1,11 @@
 package dev.rumor.jobs;
 
+import dev.rumor.broadcasts.consumers.Awaited;
+import dev.rumor.broadcasts.consumers.ClusterConsumers;
+import dev.rumor.broadcasts.consumers.ConsumerFiles;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.ConsumerSaver;
 import dev.rumor.client.Pacing;
-import dev.rumor.consumers.Awaited;
-import dev.rumor.consumers.ClusterConsumers;
-import dev.rumor.consumers.ConsumerFiles;
-import dev.rumor.consumers.ConsumerRegistry;
-import dev.rumor.consumers.ConsumerSaver;
 import dev.rumor.host.Callback;
 import dev.rumor.host.feature.NodeFeature;
 import dev.rumor.keys.replica.KeyValues;

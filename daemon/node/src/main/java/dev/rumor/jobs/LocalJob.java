@@ -1,13 +1,13 @@
 package dev.rumor.jobs;
 
 import dev.rumor.api.JobConnection;
+import dev.rumor.broadcasts.consumers.ProcessState;
 import dev.rumor.client.ClientProcess;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus.State;
 import dev.rumor.client.JobReport;
 import dev.rumor.client.JobStatus;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.consumers.ProcessState;
 import dev.rumor.wire.entries.JobEntry;
 import dev.rumor.wire.entries.Lifespan;
 import dev.rumor.wire.entries.SavedProcess;
@@ -161,7 +161,7 @@ final class LocalJob {
         return isTemporary() && !isConnected() && !processes.lacksOne();
     }
 
-    /// See [dev.rumor.consumers.ConsumerRegistry.Local#running].
+    /// See [dev.rumor.broadcasts.consumers.ConsumerRegistry.Local#running].
     List<SavedProcess> running() {
         boolean hasOldProcess = reports().anyMatch(each -> each.process().id() == 0);
         return Stream.concat(processes.running(), hasOldProcess ? Stream.of(SavedProcess.UNLISTED) : Stream.of())

@@ -1,6 +1,6 @@
 /// The jobs of `rumor apply`, as their node knows them. A job is a consumer of keys, and has the registry, the lists
 /// and
-/// the wait of [dev.rumor.consumers].
+/// the wait of [dev.rumor.broadcasts.consumers].
 ///
 /// | Class | Purpose |
 /// |---|---|

@@ -1,8 +1,8 @@
 package dev.rumor.node;
 
 import dev.rumor.access.ClusterAccess;
-import dev.rumor.consumers.ConsumerRegistry;
-import dev.rumor.consumers.ConsumersFeature;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.doctor.RevokedSigners;
 import dev.rumor.host.CommitLag;

@@ -6,7 +6,7 @@ import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeApi;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
-import dev.rumor.consumers.ConsumersFeature;
+import dev.rumor.broadcasts.consumers.ConsumersFeature;
 import dev.rumor.doctor.Doctor;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeLoop;

@@ -1,7 +1,7 @@
 package dev.rumor.requests;
 
-import dev.rumor.consumers.ConsumerRegistry;
-import dev.rumor.consumers.ConsumerRegistry.Departure;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry;
+import dev.rumor.broadcasts.consumers.ConsumerRegistry.Departure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,11 @@
 package dev.rumor.restarts;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.broadcasts.consumers.MemberList;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.security.Rights;
-import dev.rumor.consumers.MemberList;
 import dev.rumor.host.TypedQuestion;
 import dev.rumor.host.feature.FeatureHost;
 import dev.rumor.keys.replica.MemberEntries;

@@ -1,6 +1,7 @@
 package dev.rumor.restarts;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.broadcasts.consumers.MemberList;
 import dev.rumor.client.ConsumerResult.State;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
@@ -9,7 +10,6 @@ import dev.rumor.client.RestartRequest;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.consumers.MemberList;
 import dev.rumor.doctor.WatcherStates;
 import dev.rumor.host.Callback;
 import dev.rumor.host.feature.FeatureHost;

@@ -2,9 +2,9 @@ package dev.rumor.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.broadcasts.consumers.OriginTrust;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.security.TrustedOrigins;
-import dev.rumor.consumers.OriginTrust;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.TestBatches;
 import dev.rumor.protocol.Context;

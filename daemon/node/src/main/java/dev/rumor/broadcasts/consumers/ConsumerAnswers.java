@@ -1,0 +1,227 @@
+package dev.rumor.broadcasts.consumers;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.client.ConsumerStatus;
+import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.wire.entries.ConsumerEntry;
+import dev.rumor.wire.questions.ConsumerCodec;
+import dev.rumor.wire.questions.ConsumerCodec.Inquiry;
+import dev.rumor.wire.questions.ConsumerCodec.Listing;
+import dev.rumor.wire.questions.ConsumerCodec.Result;
+import dev.rumor.wire.questions.ConsumerCodec.Subject;
+import dev.rumor.wire.records.RecordScanner;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Answers the questions of the members about the consumers of this node, and knows the form of their lists.
+final class ConsumerAnswers implements ClusterConsumers.Kind<ConsumerEntry, ConsumerStatus> {
+
+    /// Ends before the first round of a question does.
+    static final int MAX_HOLD_MILLIS = 1_500;
+
+    /// Further questions are answered at once.
+    private static final int MAX_HELD = 4_096;
+
+    private final class Held {
+
+        private final Subject subject;
+        private final Consumer<byte[]> reply;
+        private final Future<?> timer;
+
+        Held(Inquiry inquiry, Consumer<byte[]> reply) {
+            this.subject = inquiry.subject();
+            this.reply = reply;
+            this.timer = context.node()
+                    .loop()
+                    .schedule(this::release, Math.min(inquiry.holdMillis(), MAX_HOLD_MILLIS), TimeUnit.MILLISECONDS);
+        }
+
+        void release() {
+            timer.cancel(false);
+            if (held.remove(this)) {
+                send(subject, reply);
+            }
+        }
+    }
+
+    private final String self;
+    private final LocalConsumers local;
+    private final LocalConsumer.Context context;
+    private final LongSupplier entriesHash;
+    private final Set<Held> held = new LinkedHashSet<>();
+    private boolean isCheckPosted;
+
+    ConsumerAnswers(LocalConsumers local, LocalConsumer.Context context, LongSupplier entriesHash) {
+        this.self = context.self();
+        this.entriesHash = entriesHash;
+        this.local = local;
+        this.context = context;
+    }
+
+    void answerInquiry(byte[] question, Consumer<byte[]> reply) {
+        ConsumerCodec.decodeInquiry(question).filter(this::isAsked).ifPresent(inquiry -> {
+            if (inquiry.holdMillis() <= 0 || held.size() >= MAX_HELD || isSettled(inquiry.subject())) {
+                send(inquiry.subject(), reply);
+            } else {
+                held.add(new Held(inquiry, reply));
+            }
+        });
+    }
+
+    private boolean isAsked(Inquiry inquiry) {
+        return inquiry.hosts().isEmpty() || inquiry.hosts().contains(self);
+    }
+
+    private Stream<Result> results(Subject subject) {
+        return local.all().stream()
+                .filter(each -> each.entry().topics().matches(subject.topic()))
+                .map(each -> each.result(subject));
+    }
+
+    private boolean isSettled(Subject subject) {
+        return results(subject).allMatch(Result::isSettled);
+    }
+
+    /// One check serves the acknowledgements that arrive together, because it looks at all processes.
+    void resultsChanged() {
+        if (!held.isEmpty() && !isCheckPosted) {
+            isCheckPosted = context.node().tryPost(() -> {
+                isCheckPosted = false;
+                held.stream().filter(each -> isSettled(each.subject)).toList().forEach(Held::release);
+            });
+        }
+    }
+
+    /// Two copies of a data directory can give one id to different records, so this node compares its record first.
+    private void send(Subject subject, Consumer<byte[]> reply) {
+        List<Result> results = results(subject).toList();
+        if (results.stream().noneMatch(each -> each.state() == State.HANDLED && !each.beganLater())) {
+            reply.accept(ConsumerCodec.encodeResults(results, entriesHash.getAsLong()));
+            return;
+        }
+        context.subscriptions()
+                .findRun(subject.origin(), subject.numbers().getFirst())
+                .thenAccept(found -> {
+                    boolean isSame = found.map(run -> isSame(run, subject)).orElseGet(() -> isTrimmed(subject));
+                    reply.accept(ConsumerCodec.encodeResults(
+                            isSame
+                                    ? results
+                                    : results.stream()
+                                            .map(ConsumerAnswers::ofOtherRecord)
+                                            .toList(),
+                            entriesHash.getAsLong()));
+                });
+    }
+
+    private static boolean isSame(Run run, Subject subject) {
+        RecordScanner record = new RecordScanner(run);
+        int checksum = 0;
+        for (long number : subject.numbers()) {
+            if (!record.moveAfter(number - 1)
+                    || record.number() != number
+                    || !record.topic().equals(subject.topic())) {
+                return false;
+            }
+            checksum = Subject.checksum(checksum, record.payload());
+        }
+        return checksum == subject.checksum();
+    }
+
+    private boolean isTrimmed(Subject subject) {
+        long last = subject.numbers().getLast();
+        return context.subscriptions().logs().availableAfter(subject.origin(), last - 1) >= last;
+    }
+
+    private static Result ofOtherRecord(Result result) {
+        return Result.of(result.id(), State.UNKNOWN, "unknown: its host does not have this record");
+    }
+
+    // --- lists
+
+    /// After a removal that is not complete, this member is silent.
+    void answerListing(byte[] question, Consumer<byte[]> reply) {
+        ConsumerCodec.decodeListing(question)
+                .filter(listing -> listing.concerns(self))
+                .ifPresent(listing -> local.remove(listing.removals())
+                        .thenRun(() -> reply.accept(ConsumerCodec.encodeStatuses(list()))));
+    }
+
+    List<ConsumerStatus> statuses() {
+        return local.all().stream().map(each -> each.status(self)).toList();
+    }
+
+    private List<ConsumerStatus> list() {
+        return local.all().stream().map(this::withWarning).toList();
+    }
+
+    private ConsumerStatus withWarning(NamedConsumer consumer) {
+        ConsumerStatus status = consumer.status(self);
+        return consumer.origins()
+                .flatMap(each -> OriginTrust.of(context.node().view()).warning(each).stream())
+                .findFirst()
+                .map(warning -> new ConsumerStatus(
+                        status.host(),
+                        status.name(),
+                        status.client(),
+                        status.topics(),
+                        status.state(),
+                        status.description() + ConsumerMessages.WARNING + warning,
+                        status.lag(),
+                        status.lastFailure(),
+                        status.expiry()))
+                .orElse(status);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, ConsumerStatus>> listOwn(List<Long> removals) {
+        return local.remove(removals).thenApply(_ -> byName(list()));
+    }
+
+    private static Map<String, ConsumerStatus> byName(List<ConsumerStatus> all) {
+        return all.stream().collect(Collectors.toMap(ConsumerStatus::name, each -> each, (first, _) -> first));
+    }
+
+    @Override
+    public Optional<Map<String, ConsumerStatus>> decodeStates(byte[] answer) {
+        return ConsumerCodec.decodeStatuses(answer).map(ConsumerAnswers::byName);
+    }
+
+    @Override
+    public byte[] encodeListing(Set<String> hosts, List<Long> removals) {
+        return ConsumerCodec.encode(
+                new Listing(hosts.size() == 1 ? hosts.iterator().next() : Listing.ALL_HOSTS, removals));
+    }
+
+    @Override
+    public Question.Topic listingTopic() {
+        return Question.Topic.CONSUMERS;
+    }
+
+    @Override
+    public long id(Known<ConsumerEntry> known) {
+        return known.entry().id();
+    }
+
+    @Override
+    public String name(Known<ConsumerEntry> known) {
+        return known.name();
+    }
+
+    @Override
+    public boolean reportsRemoval() {
+        return true;
+    }
+}

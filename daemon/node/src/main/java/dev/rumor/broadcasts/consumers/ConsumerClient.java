@@ -1,0 +1,18 @@
+package dev.rumor.broadcasts.consumers;
+
+import dev.rumor.api.ConsumerConnection;
+import dev.rumor.client.ClientProcess;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The client of a consumer.
+///
+/// @param isInProcess whether it is the application that contains the node, and so ends with it
+/// @param denial checks its current rights, on any thread
+public record ConsumerClient(
+        String name, ConsumerConnection connection, boolean isInProcess, Supplier<Optional<String>> denial) {
+
+    ClientProcess process() {
+        return connection.process();
+    }
+}

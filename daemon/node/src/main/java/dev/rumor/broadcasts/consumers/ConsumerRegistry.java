@@ -1,0 +1,271 @@
+package dev.rumor.broadcasts.consumers;
+
+import dev.rumor.client.Wait;
+import dev.rumor.host.feature.FeatureHost;
+import dev.rumor.keys.replica.KeyValues;
+import dev.rumor.keys.replica.MemberEntries;
+import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.entries.SavedProcess;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The entries of the consumers, or those of the jobs, of all members.
+///
+/// A daemon that restarts can leave the cluster or be replaced, while its programs keep running. So from the cluster
+/// version 0.7 on, an entry outlasts its member, and still [counts][#counts] for a while. Its time limit removes it
+/// days later; until then, it shows a new daemon on that host which consumers it has forgotten.
+public final class ConsumerRegistry<T extends ProgramEntry<T>> {
+
+    private static final Duration RETURN_TIME = Duration.ofMinutes(3);
+    private static final Duration EPHEMERAL_RETURN_TIME = Duration.ofMinutes(1);
+
+    /// A node that needs longer to reach a majority counts as cut off.
+    private static final Wait CONFIRMATION = Wait.majority(Duration.ofSeconds(5));
+
+    private static final Duration RENEWAL = Duration.ofDays(1);
+    private static final long POLL_MILLIS = 20;
+    private static final Duration MAX_ABSENCE = Duration.ofDays(3_650);
+
+    /// @param leavesAtStop whether the node is transient or ephemeral
+    public record Parts(FeatureHost node, String name, KeyValues keys, MemberQueries queries, boolean leavesAtStop) {}
+
+    /// The consumers or the jobs of this node.
+    public interface Local<T> {
+
+        Map<String, T> entries();
+
+        /// The processes of an entry that may outlast the node.
+        List<SavedProcess> running(String name);
+
+        /// Gets the entries that count for this node, and for which it may have no state.
+        void adopt(List<Known<T>> entries);
+    }
+
+    public enum Departure {
+        NONE,
+        /// The node stops, and its running programs wait for its return.
+        RESTART,
+        /// An operator removes the node, together with its programs.
+        FINAL
+    }
+
+    private final Parts parts;
+    private final MemberEntries<T> entries;
+    private final Set<Consumer<Predicate<String>>> listeners = new LinkedHashSet<>();
+    private @Nullable Local<T> local;
+    private Departure departure = Departure.NONE;
+
+    /// Until this time, programs wait for the return of the node to the cluster.
+    private OptionalLong returnDeadline = OptionalLong.empty();
+
+    public ConsumerRegistry(Parts parts, MemberEntries.Kind<T> kind) {
+        this.parts = parts;
+        this.entries = new MemberEntries<>(parts.node(), parts.keys().owned(), parts.name(), kind, new OwnEntries());
+        parts.keys().owned().observe(kind.prefix(), entries);
+    }
+
+    /// Call this before the node starts.
+    public void setLocal(Local<T> newLocal) {
+        local = newLocal;
+    }
+
+    public MemberEntries<T> entries() {
+        return entries;
+    }
+
+    /// Each listener gets the hosts whose entries have changed.
+    Set<Consumer<Predicate<String>>> listeners() {
+        return listeners;
+    }
+
+    // --- the entries of all members
+
+    /// Whether the program of this entry may be running.
+    ///
+    /// @param isMember whether its host is a member, possibly with another origin
+    boolean counts(Known<T> known, boolean isMember) {
+        Removal removal = removals().get(known.writer());
+        if (known.lifetime().isWhileUp() || removal == null && isMember) {
+            return isMember;
+        }
+        // An operator or the time of the absence has decided any other removal, unless the host is back.
+        boolean mayReturn = isMember
+                || removal == null
+                || removal.reason() == Removal.Reason.LEFT
+                || removal.reason() == Removal.Reason.REPLACED;
+        Lifespan lifespan = known.entry().lifespan();
+        long since = Math.max(known.writtenMillis(), removal == null ? 0 : removal.removedMillis());
+        Duration limit = lifespan.isEphemeral() ? EPHEMERAL_RETURN_TIME : RETURN_TIME;
+        return mayReturn && !lifespan.hasEnded() && now() - since < limit.toMillis();
+    }
+
+    /// Sorted by host and name.
+    public Stream<Known<T>> counting(MemberList members) {
+        return entries.all()
+                .filter(each -> counts(each, members.contains(each.host())) && !members.isBeforeRelease06(each.host()));
+    }
+
+    boolean isOfFormerMember(Known<T> known) {
+        return removals().containsKey(known.writer());
+    }
+
+    private Map<Origin, Removal> removals() {
+        return parts.node().subscriptions().logs().removals();
+    }
+
+    private long now() {
+        return parts.keys().owned().clusterMillis();
+    }
+
+    // --- the entries of this member
+
+    /// Whether this data directory has written the entry since it has last joined.
+    public boolean isCurrent(Known<T> own) {
+        return own.writer().equals(parts.queries().self());
+    }
+
+    /// Completes when the members count this entry again after a departure, or when the node counts as cut off.
+    CompletableFuture<Void> awaitReturn(String name) {
+        Known<T> own = entries.of(parts.name()).get(name);
+        if (entries.isLoaded()
+                ? own != null && isCurrent(own) && !own.entry().lifespan().isLeaving()
+                : !parts.leavesAtStop()) {
+            // The write can still be waiting for its majority.
+            return returnDeadline.isPresent() && returnDeadline.getAsLong() - System.nanoTime() > 0
+                    ? entries.publish().exceptionally(_ -> null)
+                    : CompletableFuture.completedFuture(null);
+        }
+        returnDeadline = OptionalLong.of(
+                returnDeadline.orElse(System.nanoTime() + CONFIRMATION.within().toNanos()));
+        if (returnDeadline.getAsLong() - System.nanoTime() <= 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        parts.node().loop().schedule(() -> pause.complete(true), POLL_MILLIS, TimeUnit.MILLISECONDS);
+        return pause.thenCompose(_ -> awaitReturn(name));
+    }
+
+    /// Lets the next write delete entries of an earlier daemon on this host.
+    public void discard(Predicate<Known<T>> isSelected) {
+        entries.unclaimed().stream().filter(isSelected).forEach(each -> entries.claim(each.name()));
+    }
+
+    /// Whether a program may still be running, and would count after a [Departure#RESTART].
+    public boolean hasRunning() {
+        Local<T> own = Objects.requireNonNull(local);
+        return own.entries().keySet().stream()
+                .anyMatch(name -> !own.running(name).isEmpty());
+    }
+
+    /// States in the entries which programs count after the departure. If this fails, all of them do.
+    public CompletableFuture<Void> announce(Departure next) {
+        departure = next;
+        return entries.isLoaded() ? entries.publish() : CompletableFuture.completedFuture(null);
+    }
+
+    private final class OwnEntries implements MemberEntries.Owner<T> {
+
+        /// Whether the entries of the last call of [#wanted] have a time limit.
+        private boolean areLasting;
+
+        private boolean isRenewalScheduled;
+
+        /// The entry of an absent member must last until the others remove the member.
+        private Duration validity() {
+            Duration absence = parts.leavesAtStop()
+                    ? Duration.ZERO
+                    : parts.node().node().settings().forgetAfter();
+            return Collections.min(List.of(absence, MAX_ABSENCE)).plus(RENEWAL.multipliedBy(2));
+        }
+
+        @Override
+        public Map<String, T> wanted() {
+            Local<T> own = Objects.requireNonNull(local);
+            Map<String, T> wanted = new HashMap<>(own.entries());
+            areLasting = !wanted.isEmpty()
+                    && !parts.node().node().status().clusterVersion().isBefore(ClusterVersion.V0_7)
+                    && parts.keys().owned().allowsLifetime(validity());
+            if (areLasting) {
+                wanted.replaceAll((name, entry) -> entry.with(new Lifespan(
+                        entry.lifespan().isTemporary(),
+                        parts.node().node().settings().isEphemeral(),
+                        departure != Departure.NONE,
+                        departure == Departure.RESTART
+                                ? own.running(name).stream()
+                                        .limit(Lifespan.MAX_PROCESSES)
+                                        .toList()
+                                : List.of())));
+                scheduleRenewal();
+            }
+            return wanted;
+        }
+
+        private void scheduleRenewal() {
+            if (!isRenewalScheduled) {
+                isRenewalScheduled = true;
+                parts.node()
+                        .loop()
+                        .schedule(
+                                () -> {
+                                    isRenewalScheduled = false;
+                                    entries.publish();
+                                },
+                                1,
+                                TimeUnit.HOURS);
+            }
+        }
+
+        @Override
+        public boolean isOutdated(Known<T> own) {
+            long remaining = own.lifetime().expiresMillis() - now();
+            return !isCurrent(own)
+                    || areLasting
+                            && (own.lifetime().isWhileUp()
+                                    || remaining < validity().minus(RENEWAL).toMillis());
+        }
+
+        /// A program begins when a majority has its entry, so each half of the members has one that knows it.
+        @Override
+        public CompletableFuture<Void> write(Map<String, Optional<byte[]>> changes, boolean isLimited) {
+            Lifetime lifetime = areLasting ? Lifetime.until(now() + validity().toMillis()) : Lifetime.WHILE_UP;
+            boolean isConfirmed = departure == Departure.NONE
+                    && changes.values().stream().anyMatch(Optional::isPresent)
+                    && MemberList.of(parts.queries()).hasPresentMajority();
+            return parts.keys()
+                    .owned()
+                    .write(parts.name(), changes, isLimited, lifetime, isConfirmed ? CONFIRMATION : Wait.local());
+        }
+
+        @Override
+        public void changed(Predicate<String> hosts) {
+            if (hosts.test(parts.name())) {
+                Objects.requireNonNull(local)
+                        .adopt(entries.unclaimed().stream()
+                                .filter(each -> each.isDecoded() && counts(each, true))
+                                .toList());
+            }
+            List.copyOf(listeners).forEach(each -> each.accept(hosts));
+        }
+    }
+}

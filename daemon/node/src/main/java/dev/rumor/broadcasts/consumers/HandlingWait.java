@@ -1,0 +1,237 @@
+package dev.rumor.broadcasts.consumers;
+
+import dev.rumor.client.ConsumerMessages;
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.Handling;
+import dev.rumor.host.TypedQuestion;
+import dev.rumor.protocol.Status;
+import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.questions.ConsumerCodec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the results of the consumers for a record, or those of the jobs for a change. The first question goes to
+/// all members, for the [EntryQuorum]. Afterwards, only the members with open results are asked again.
+final class HandlingWait<T extends ProgramEntry<T>> {
+
+    /// An answer must arrive before the deadline, so that the report says why a consumer is late.
+    private static final long MAX_TRAVEL_MILLIS = 500;
+
+    private static final long MIN_PAUSE_MILLIS = 100;
+    private static final long SILENCE_PAUSE_MILLIS = 1_000;
+
+    /// A wait of hours for a stopped consumer asks less often.
+    private static final long MAX_PAUSE_MILLIS = 5_000;
+
+    private final ConsumerRegistry.Parts parts;
+    private final ConsumerRegistry<T> registry;
+    private final Awaited<T> awaited;
+    private final WaitResults<T> results;
+    private final EntryQuorum quorum;
+    private final Consumer<Predicate<String>> listener = this::entriesChanged;
+    private final CompletableFuture<List<ConsumerResult>> done = new CompletableFuture<>();
+    private final long startNanos = System.nanoTime();
+    private final long deadline;
+
+    /// Whether the first answer of each present member is enough.
+    private final boolean asksOnce;
+
+    private Status status;
+    private MemberList members;
+
+    /// Null while the question is prepared for the present consumers.
+    private Awaited.@Nullable Inquiry inquiry;
+
+    private boolean knowsAll;
+    private boolean hasAsked;
+    private Future<?> timer = CompletableFuture.completedFuture(true);
+    private long timerNanos;
+
+    /// @param deadline in the time of [System#nanoTime]. The members are asked even if it has passed
+    HandlingWait(
+            ConsumerRegistry.Parts parts,
+            ConsumerRegistry<T> registry,
+            ClusterConsumers.Kind<T, ?> kind,
+            Awaited<T> awaited,
+            long deadline,
+            boolean asksOnce) {
+        this.parts = parts;
+        this.registry = registry;
+        this.awaited = awaited;
+        this.results = new WaitResults<>(registry, kind, awaited, asksOnce);
+        this.quorum = new EntryQuorum(parts.name());
+        this.deadline = deadline;
+        this.asksOnce = asksOnce;
+        this.status = parts.node().node().status();
+        this.members = MemberList.of(status.members());
+    }
+
+    /// The future completes on the event loop. Cancel it there.
+    CompletableFuture<List<ConsumerResult>> start() {
+        registry.listeners().add(listener);
+        done.whenComplete((_, _) -> {
+            registry.listeners().remove(listener);
+            timer.cancel(false);
+        });
+        quorum.add(registry.entries().hash());
+        results.addAll(members);
+        // The caller can run while the node handles an event.
+        parts.node().tryPost(asksOnce && results.entries().isEmpty() ? this::end : this::prepare);
+        return done;
+    }
+
+    private void prepare() {
+        inquiry = null;
+        List<T> entries = results.entries();
+        awaited.prepare(entries).thenAccept(prepared -> {
+            if (entries.size() == results.entries().size()) {
+                inquiry = prepared;
+                proceed();
+            }
+        });
+    }
+
+    private void proceed() {
+        timer.cancel(false);
+        Awaited.Inquiry current = inquiry;
+        if (done.isDone() || current == null) {
+            return;
+        }
+        status = parts.node().node().status();
+        members = MemberList.of(status.members());
+        results.review(members);
+        if (!knowsAll && results.addAll(members)) {
+            prepare();
+            return;
+        }
+        long remaining = remainingMillis();
+        boolean isTimeOver = hasAsked && remaining <= 0;
+        knowsAll = knowsAll || quorum.isReached(members, status.isCaughtUp(), isTimeOver);
+        Set<String> hosts = hostsToAsk();
+        if (isTimeOver || knowsAll && results.openHosts().isEmpty() || asksOnce && hosts.isEmpty()) {
+            end();
+            return;
+        }
+        hasAsked = true;
+        long pause = Math.min(
+                asksOnce ? SILENCE_PAUSE_MILLIS : awaited.pauseMillis(elapsedMillis(), holdMillis(), hosts.size()),
+                remaining);
+        proceedAfter(Math.clamp(pause, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+        if (!hosts.isEmpty()) {
+            ask(current, hosts);
+        }
+    }
+
+    private Set<String> hostsToAsk() {
+        return Stream.concat(
+                        results.openHosts().stream().filter(members::canAnswer),
+                        knowsAll ? Stream.of() : quorum.missing(members))
+                .collect(Collectors.toSet());
+    }
+
+    private void ask(Awaited.Inquiry current, Set<String> hosts) {
+        Set<String> silent = new HashSet<>(hosts);
+        // The empty name stands for no member, while an empty set stands for all.
+        Supplier<byte[]> content =
+                () -> current.encode(done.isDone() || silent.isEmpty() ? Set.of("") : silent, holdMillis());
+        BiConsumer<String, ConsumerCodec.Results> receiver = (host, answer) -> {
+            if (silent.remove(host) && !done.isDone() && current == inquiry) {
+                answered(host, answer);
+            }
+        };
+        parts.queries()
+                .ask(new TypedQuestion<>(
+                        awaited.topic(), hosts::contains, content, awaited::decode, receiver, () -> {}));
+    }
+
+    private void answered(String host, ConsumerCodec.Results answer) {
+        answer.entriesHash().ifPresent(hash -> quorum.answered(host, hash));
+        results.answered(host, answer.all());
+        endIfSettled();
+    }
+
+    private void entriesChanged(Predicate<String> hosts) {
+        if (!knowsAll) {
+            quorum.add(registry.entries().hash());
+        }
+        if (results.openHosts().stream().anyMatch(hosts)) {
+            proceedSoon();
+        } else {
+            endIfSettled();
+        }
+    }
+
+    /// The last step is a task of its own, because the node can be handling an event.
+    private void endIfSettled() {
+        if (!results.openHosts().isEmpty()) {
+            return;
+        } else if (knowsAll || quorum.isReached(members, status.isCaughtUp(), false)) {
+            proceedAfter(0);
+        } else if (quorum.hasDifferences()) {
+            proceedSoon();
+        }
+    }
+
+    private void proceedSoon() {
+        proceedAfter(Math.clamp(elapsedMillis() / 10, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+    }
+
+    /// Keeps an earlier timer.
+    private void proceedAfter(long millis) {
+        long due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        if (hasAsked && (timer.isDone() || due - timerNanos < 0)) {
+            timer.cancel(false);
+            timerNanos = due;
+            timer = parts.node().loop().schedule(this::expired, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void expired() {
+        timer = CompletableFuture.completedFuture(true);
+        proceed();
+    }
+
+    private long elapsedMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    private long remainingMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+    }
+
+    private int holdMillis() {
+        long remaining = asksOnce ? 0 : remainingMillis();
+        return Math.clamp(remaining - Math.min(MAX_TRAVEL_MILLIS, remaining / 2), 0, ConsumerAnswers.MAX_HOLD_MILLIS);
+    }
+
+    private void end() {
+        end(false);
+    }
+
+    /// Reports the present results, unless it has ended already.
+    void end(boolean isStopping) {
+        if (done.isDone()) {
+            return;
+        }
+        List<ConsumerResult> report = new ArrayList<>(results.report(members));
+        if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
+            report.addFirst(quorum.describe(members, status.isCaughtUp()));
+        }
+        if (isStopping && !asksOnce && !Handling.areHandled(report)) {
+            report.addFirst(ConsumerMessages.WAIT_CUT_SHORT);
+        }
+        done.complete(List.copyOf(report));
+    }
+}

@@ -1,0 +1,179 @@
+package dev.rumor.broadcasts.consumers;
+
+import dev.rumor.client.ConsumerResult;
+import dev.rumor.client.ConsumerResult.State;
+import dev.rumor.keys.replica.MemberEntries.Known;
+import dev.rumor.wire.entries.Lifespan;
+import dev.rumor.wire.entries.ProgramEntry;
+import dev.rumor.wire.questions.ConsumerCodec.Result;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// The consumers or jobs for which a [HandlingWait] waits, with their results.
+final class WaitResults<T extends ProgramEntry<T>> {
+
+    // These limits keep the report below the size of a frame.
+    private static final int MAX_REPLY_BYTES = 4 << 20;
+    private static final int MAX_LINES_OF_PROCESSES = 20_000;
+
+    private record Key(String host, String name, long id) {}
+
+    private final ConsumerRegistry<T> registry;
+    private final ClusterConsumers.Kind<T, ?> kind;
+    private final Awaited<T> awaited;
+    private final boolean asksOnce;
+
+    /// The newest entry of each.
+    private final Map<Key, Known<T>> known = new LinkedHashMap<>();
+
+    private final Map<Key, Result> results = new HashMap<>();
+
+    /// The consumers without a settled result, by host. No set is empty.
+    private final Map<String, Set<Key>> open = new HashMap<>();
+
+    /// @param asksOnce whether each answer is the last one
+    WaitResults(ConsumerRegistry<T> registry, ClusterConsumers.Kind<T, ?> kind, Awaited<T> awaited, boolean asksOnce) {
+        this.registry = registry;
+        this.kind = kind;
+        this.awaited = awaited;
+        this.asksOnce = asksOnce;
+    }
+
+    /// Adds the concerned consumers in the registry, and returns whether one is new.
+    boolean addAll(MemberList members) {
+        int before = known.size();
+        registry.counting(members)
+                .filter(each -> awaited.concerns(each.entry()))
+                .forEach(each -> {
+                    Key key = new Key(each.host(), each.name(), kind.id(each));
+                    if (known.putIfAbsent(key, each) == null) {
+                        open.computeIfAbsent(key.host(), _ -> new HashSet<>()).add(key);
+                    }
+                });
+        return known.size() > before;
+    }
+
+    List<T> entries() {
+        return known.values().stream().map(Known::entry).toList();
+    }
+
+    Set<String> openHosts() {
+        return open.keySet();
+    }
+
+    /// Settles the consumers that are gone, or whose entries this node cannot decode.
+    void review(MemberList members) {
+        for (Key key : open.values().stream().flatMap(Set::stream).toList()) {
+            Known<T> current = registry.entries().of(key.host()).get(key.name());
+            if (current != null && !current.isDecoded()) {
+                set(key, Result.of(key.id(), State.UNKNOWN, ClusterConsumers.UNDECODABLE));
+            } else if (current == null || kind.id(current) != key.id() || !awaited.concerns(current.entry())) {
+                Known<T> last = Objects.requireNonNull(known.get(key));
+                // Only its host deletes an entry that has a time limit.
+                set(
+                        key,
+                        last.lifetime().isWhileUp() && registry.isOfFormerMember(last)
+                                ? hostGone(key)
+                                : removed(key, last));
+            } else if (registry.counts(current, members.contains(key.host()))) {
+                known.put(key, current);
+            } else {
+                Lifespan lifespan = current.entry().lifespan();
+                set(key, lifespan.isTemporary() && lifespan.hasEnded() ? Result.ended(key.id()) : hostGone(key));
+            }
+        }
+    }
+
+    private static Result hostGone(Key key) {
+        return Result.of(key.id(), State.REMOVED, "removed: its host is no longer a member");
+    }
+
+    private Result removed(Key key, Known<T> last) {
+        return last.entry().lifespan().isTemporary()
+                ? Result.ended(key.id())
+                : new Result(key.id(), State.REMOVED, State.REMOVED.label(), "", !kind.reportsRemoval());
+    }
+
+    /// A consumer that its host lacks remains open until its entry is gone, because its program can connect again.
+    void answered(String host, List<Result> all) {
+        Map<Long, Result> byId = new HashMap<>();
+        all.forEach(each -> byId.put(each.id(), each));
+        for (Key key : List.copyOf(open.getOrDefault(host, Set.of()))) {
+            boolean isFormer = registry.isOfFormerMember(Objects.requireNonNull(known.get(key)));
+            set(
+                    key,
+                    byId.getOrDefault(
+                            key.id(),
+                            new Result(
+                                    key.id(),
+                                    State.STOPPED,
+                                    isFormer ? NamedConsumer.NOT_CONNECTED : "stopped",
+                                    "",
+                                    asksOnce && !isFormer)));
+        }
+    }
+
+    private void set(Key key, Result result) {
+        results.put(key, result);
+        if (asksOnce || result.isSettled()) {
+            open.computeIfPresent(key.host(), (_, all) -> all.remove(key) && all.isEmpty() ? null : all);
+        }
+    }
+
+    /// Sorted by host and name. The end of a process fails no wait, even if no other consumer is left.
+    List<ConsumerResult> report(MemberList members) {
+        List<ConsumerResult> shown = new ArrayList<>();
+        List<ConsumerResult> ended = new ArrayList<>();
+        long replyBytes = 0;
+        for (Map.Entry<Key, Known<T>> each : known.entrySet()) {
+            Known<T> consumer = each.getValue();
+            Result answer = results.get(each.getKey());
+            boolean isSilent = answer == null || !answer.isSettled() && !members.canAnswer(consumer.host());
+            Result result = answer == null || isSilent
+                    ? Result.of(each.getKey().id(), State.UNKNOWN, members.describeSilence(consumer.host()))
+                    : answer;
+            replyBytes += result.reply().getBytes(StandardCharsets.UTF_8).length;
+            ConsumerResult line = new ConsumerResult(
+                    consumer.host(),
+                    kind.name(consumer),
+                    result.state(),
+                    awaited.showsDetails(consumer.entry())
+                            ? result.description()
+                            : result.state().label(),
+                    result.reply().isEmpty() || replyBytes > MAX_REPLY_BYTES
+                            ? Optional.empty()
+                            : Optional.of(result.reply()));
+            // A wait does not trust the clocks, which could hide a consumer.
+            boolean isOmitted = asksOnce && (isSilent ? !awaited.follows(consumer) : result.state() == State.REMOVED);
+            if (!isOmitted && !result.beganLater()) {
+                shown.add(line);
+                addFurtherProcesses(line, result, shown);
+            } else if (!asksOnce && result.state() == State.HANDLED && awaited.follows(consumer)) {
+                ended.add(line);
+            }
+        }
+        return (shown.isEmpty() ? ended : shown)
+                .stream()
+                        .sorted(Comparator.comparing(ConsumerResult::host).thenComparing(ConsumerResult::name))
+                        .toList();
+    }
+
+    /// Each process has a line if all of them have handled the change. Only the first one has a reply.
+    private static void addFurtherProcesses(ConsumerResult line, Result result, List<ConsumerResult> shown) {
+        if (line.state() == State.HANDLED && shown.size() < MAX_LINES_OF_PROCESSES) {
+            shown.addAll(Collections.nCopies(
+                    result.processes() - 1,
+                    new ConsumerResult(line.host(), line.name(), line.state(), line.description(), Optional.empty())));
+        }
+    }
+}
