@@ -49,11 +49,11 @@ import dev.rumor.wire.mapping.ConsumerMapper;
 import dev.rumor.wire.mapping.JobMapper;
 import dev.rumor.wire.questions.AccessCodec;
 import dev.rumor.wire.questions.ConsumerCodec;
+import dev.rumor.wire.questions.DeployQueueCodec;
 import dev.rumor.wire.questions.DoctorCodec;
 import dev.rumor.wire.questions.ForgetCodec;
 import dev.rumor.wire.questions.JobCodec;
 import dev.rumor.wire.questions.RestartCodec;
-import dev.rumor.wire.questions.TurnCodec;
 import dev.rumor.wire.questions.UsageCodec;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -234,9 +234,9 @@ class QuestionFuzzTest {
         add(
                 QUESTIONS,
                 TurnQuery.getDefaultInstance(),
-                TurnCodec::decodeClaim,
-                TurnCodec::encode,
-                new TurnCodec.Claim("web/", 7));
+                DeployQueueCodec::decodeClaim,
+                DeployQueueCodec::encode,
+                new DeployQueueCodec.Claim("web/", 7));
         add(
                 QUESTIONS,
                 UsesQuery.getDefaultInstance(),
@@ -324,9 +324,9 @@ class QuestionFuzzTest {
         add(
                 ANSWERS,
                 TurnAnswer.getDefaultInstance(),
-                TurnCodec::decodeResponse,
-                TurnCodec::encode,
-                new TurnCodec.Response(true, Optional.of(new WriteVersion(5, new StateRecordId(ORIGIN, 9)))));
+                DeployQueueCodec::decodeResponse,
+                DeployQueueCodec::encode,
+                new DeployQueueCodec.Response(true, Optional.of(new WriteVersion(5, new StateRecordId(ORIGIN, 9)))));
         UsageReply.Builder usage = UsageReply.newBuilder();
         usage.addHostsBuilder()
                 .setState("complete")

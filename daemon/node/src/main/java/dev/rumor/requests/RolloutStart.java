@@ -16,7 +16,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.keys.replica.RolloutAccess;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.rollouts.DeployTurns;
+import dev.rumor.rollouts.DeployQueue;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -54,7 +54,7 @@ final class RolloutStart {
     private final Predicate<String> skipsSyntax;
 
     /// Null for a dry run and a plain rollout.
-    private DeployTurns.@Nullable Turn turn;
+    private DeployQueue.@Nullable Place place;
 
     RolloutStart(RolloutRequests requests, DeployPlan plan, List<String> uncheckedSyntax, String user) {
         this.requests = requests;
@@ -88,8 +88,8 @@ final class RolloutStart {
             if (isDryRun) {
                 compare(true, answer);
             } else {
-                turn = parts.rollouts().turns().request(plan, answer);
-                requests.after(turn.begun(), answer, () -> compare(false, answer));
+                place = parts.rollouts().deployQueue().request(plan, answer);
+                requests.after(place.begun(), answer, () -> compare(false, answer));
             }
         });
     }
@@ -142,8 +142,8 @@ final class RolloutStart {
                 if (isDryRun) {
                     succeed.accept(preview(request));
                 } else {
-                    Objects.requireNonNull(turn).requireHeld();
-                    refuseDuringRollout(diff); // a plain rollout takes no turn
+                    Objects.requireNonNull(place).requireHeld();
+                    refuseDuringRollout(diff); // a plain rollout does not enter the deploy queue
                     submit(request, answer, succeed);
                 }
             });

@@ -44,7 +44,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
             RolloutMonitor monitor,
             OpenQuestions questions,
             KeyUsers users,
-            DeployTurns turns) {}
+            DeployQueue deployQueue) {}
 
     /// A rollout whose values this member shows.
     private record Shown(long mark, Duration soak) {}
@@ -84,7 +84,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         CheckResults results = services.local().results();
         CheckGates checks = new CheckGates(name, results, keys.map());
         OpenQuestions questions = new OpenQuestions(queries, loop);
-        DeployTurns turns = new DeployTurns(queries, questions, keys, loop);
+        DeployQueue deployQueue = new DeployQueue(queries, questions, keys, loop);
         KeyUsers users =
                 new KeyUsers(queries, localUsers, keys.watchers()::shown, questions, keys.rollouts()::supportsWaves);
         parts = new Parts(
@@ -94,7 +94,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
                 new RolloutMonitor(keys, loop, log),
                 questions,
                 users,
-                turns);
+                deployQueue);
         results.setListener(this::gateChanged);
     }
 
@@ -106,8 +106,8 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         return parts().monitor();
     }
 
-    public DeployTurns turns() {
-        return parts().turns();
+    public DeployQueue deployQueue() {
+        return parts().deployQueue();
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class LocalRollouts implements NodeFeature, RolloutAccess.Local {
         isClosed = true;
         monitor().close(reason);
         parts().questions().close();
-        turns().close();
+        deployQueue().close();
     }
 
     @Override

@@ -5,7 +5,7 @@
 /// | `DoctorCodec` | the state of a member, for `doctor` |
 /// | `UsageCodec` | the users of keys |
 /// | `ForgetCodec` | the order to forget a reader |
-/// | `TurnCodec` | the turn to deploy a prefix |
+/// | `DeployQueueCodec` | whether a deployment is the first in the deploy queue |
 /// | `ConsumerCodec` | the states and the results of consumers |
 /// | `JobCodec` | the states and the results of jobs |
 ///

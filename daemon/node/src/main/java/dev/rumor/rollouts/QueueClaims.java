@@ -1,6 +1,6 @@
 package dev.rumor.rollouts;
 
-import dev.rumor.wire.questions.TurnCodec.Claim;
+import dev.rumor.wire.questions.DeployQueueCodec.Claim;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /// The deployments that this member is starting. Each one is noted here before it asks the members, so of two
 /// concurrent ones, at least one finds the other.
 @NullMarked
-final class TurnClaims {
+final class QueueClaims {
 
     /// A member whose disk hangs must not block the deployments of the others for longer.
     static final Duration MAX_HOLD = Duration.ofSeconds(30);
@@ -20,11 +20,11 @@ final class TurnClaims {
     private final LongSupplier clock;
     private final Set<Claim> asking = new HashSet<>();
 
-    /// When each claim has got its turn.
+    /// When each claim has got the first place of the deploy queue.
     private final Map<Claim, Long> held = new HashMap<>();
 
     /// @param clock monotonic nanoseconds
-    TurnClaims(LongSupplier clock) {
+    QueueClaims(LongSupplier clock) {
         this.clock = clock;
     }
 

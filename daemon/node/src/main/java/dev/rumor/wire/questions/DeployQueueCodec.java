@@ -10,9 +10,10 @@ import dev.rumor.state.entry.WriteVersion;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts `TurnQuery` and `TurnAnswer` of questions.proto. Invalid content has an empty result.
+/// Converts `TurnQuery` and `TurnAnswer` of questions.proto, the messages of the deploy queue.
+/// Invalid content has an empty result.
 @NullMarked
-public final class TurnCodec {
+public final class DeployQueueCodec {
 
     public static final int MAX_ANSWER_BYTES = 1_024;
 
@@ -20,7 +21,7 @@ public final class TurnCodec {
 
     public record Response(boolean isBusy, Optional<WriteVersion> lastWrite) {}
 
-    private TurnCodec() {}
+    private DeployQueueCodec() {}
 
     public static byte[] encode(Claim claim) {
         return TurnQuery.newBuilder()
@@ -46,7 +47,7 @@ public final class TurnCodec {
     }
 
     public static Optional<Response> decodeResponse(byte[] content) {
-        return UsageCodec.parse(content, TurnAnswer.getDefaultInstance()).flatMap(TurnCodec::response);
+        return UsageCodec.parse(content, TurnAnswer.getDefaultInstance()).flatMap(DeployQueueCodec::response);
     }
 
     private static Optional<Response> response(TurnAnswer answer) {

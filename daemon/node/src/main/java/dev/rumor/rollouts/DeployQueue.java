@@ -12,9 +12,9 @@ import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question.Topic;
 import dev.rumor.state.entry.Change;
 import dev.rumor.usage.OpenQuestions;
-import dev.rumor.wire.questions.TurnCodec;
-import dev.rumor.wire.questions.TurnCodec.Claim;
-import dev.rumor.wire.questions.TurnCodec.Response;
+import dev.rumor.wire.questions.DeployQueueCodec;
+import dev.rumor.wire.questions.DeployQueueCodec.Claim;
+import dev.rumor.wire.questions.DeployQueueCodec.Response;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -32,10 +32,10 @@ import org.jspecify.annotations.NullMarked;
 /// Lets the deployments of a folder start one after the other, on all members that reach each other.
 ///
 /// A deployment writes only the keys that differ, so two that compare with the same stable values would leave a
-/// mixture. A *turn* lasts from the comparison until the rollout is stored, and begins only when this node has the
-/// rollouts of all earlier turns. This class belongs to the event loop.
+/// mixture. A deployment holds the first place of the queue from the comparison until the rollout is stored. It gets
+/// that place only when this node has the rollouts of all earlier deployments. This class belongs to the event loop.
 @NullMarked
-public final class DeployTurns {
+public final class DeployQueue {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private static final long MAX_PAUSE_MILLIS = 500;
@@ -44,10 +44,10 @@ public final class DeployTurns {
     private final OpenQuestions questions;
     private final KeyValues keys;
     private final ScheduledExecutorService loop;
-    private final TurnClaims claims = new TurnClaims(System::nanoTime);
-    private final Set<Turn> open = new HashSet<>();
+    private final QueueClaims claims = new QueueClaims(System::nanoTime);
+    private final Set<Place> open = new HashSet<>();
 
-    DeployTurns(MemberQueries queries, OpenQuestions questions, KeyValues keys, ScheduledExecutorService loop) {
+    DeployQueue(MemberQueries queries, OpenQuestions questions, KeyValues keys, ScheduledExecutorService loop) {
         this.queries = queries;
         this.questions = questions;
         this.keys = keys;
@@ -55,24 +55,24 @@ public final class DeployTurns {
         queries.serve(
                 Topic.TURN,
                 (content, reply) ->
-                        TurnCodec.decodeClaim(content).map(this::respond).ifPresent(reply));
+                        DeployQueueCodec.decodeClaim(content).map(this::respond).ifPresent(reply));
     }
 
     private byte[] respond(Claim claim) {
-        return TurnCodec.encode(
+        return DeployQueueCodec.encode(
                 new Response(!claims.admit(claim), keys.rollouts().lastOwnWrite(claim.prefix())));
     }
 
-    /// @param request its end is the end of the turn
-    public Turn request(DeployPlan plan, CompletableFuture<?> request) {
+    /// @param request when it ends, the deployment leaves the queue
+    public Place request(DeployPlan plan, CompletableFuture<?> request) {
         Claim claim = new Claim(topFolder(plan), ThreadLocalRandom.current().nextLong());
-        Turn turn = new Turn(
+        Place place = new Place(
                 claim,
                 plan.allowsUntested() ? Integer.MAX_VALUE : plan.rollout().tolerated());
-        open.add(turn);
-        request.whenComplete((result, failure) -> Loops.post(loop, turn::end));
-        turn.ask();
-        return turn;
+        open.add(place);
+        request.whenComplete((result, failure) -> Loops.post(loop, place::end));
+        place.ask();
+        return place;
     }
 
     /// Wider than the common prefix, because the client leaves the unchanged keys out of a large plan.
@@ -94,18 +94,18 @@ public final class DeployTurns {
                 : Optional.empty();
     }
 
-    /// The timers of the waiting turns can end with the event loop.
+    /// The timers of the waiting deployments can end with the event loop.
     void close() {
         List.copyOf(open).forEach(each -> each.begun.completeExceptionally(NodeException.stopped()));
     }
 
-    public final class Turn {
+    public final class Place {
         private final Claim claim;
         private final int tolerated;
         private final long requestNanos = System.nanoTime();
         private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
 
-        private Turn(Claim claim, int tolerated) {
+        private Place(Claim claim, int tolerated) {
             this.claim = claim;
             this.tolerated = tolerated;
         }
@@ -114,12 +114,12 @@ public final class DeployTurns {
             return begun;
         }
 
-        /// @throws NodeException if another deployment can have started since the turn began
+        /// @throws NodeException if another deployment can have started since this one got the first place
         public void requireHeld() {
             if (!claims.isHeld(claim)) {
                 throw new NodeException(
                         ErrorCode.OVERLOADED,
-                        "this node has not prepared the deployment within " + Quantity.format(TurnClaims.MAX_HOLD)
+                        "this node has not prepared the deployment within " + Quantity.format(QueueClaims.MAX_HOLD)
                                 + "; try again, or use another node");
             }
         }
@@ -130,7 +130,8 @@ public final class DeployTurns {
             }
             claims.add(claim);
             try {
-                questions.ask(Topic.TURN, TurnCodec.encode(claim), TurnCodec.MAX_ANSWER_BYTES, this::answered);
+                questions.ask(
+                        Topic.TURN, DeployQueueCodec.encode(claim), DeployQueueCodec.MAX_ANSWER_BYTES, this::answered);
             } catch (NodeException overloaded) {
                 begun.completeExceptionally(overloaded);
             }
@@ -138,8 +139,8 @@ public final class DeployTurns {
 
         private void answered(Map<String, byte[]> answers) {
             Map<String, Response> responses = new TreeMap<>();
-            answers.forEach(
-                    (name, answer) -> TurnCodec.decodeResponse(answer).ifPresent(each -> responses.put(name, each)));
+            answers.forEach((name, answer) ->
+                    DeployQueueCodec.decodeResponse(answer).ifPresent(each -> responses.put(name, each)));
             Optional<String> obstacle = findObstacle(responses);
             if (obstacle.isEmpty() && claims.hold(claim)) {
                 begun.complete(true);
