@@ -48,7 +48,8 @@ class PublicApiTest {
 
     /// Types of which all methods are internal.
     private static final List<Class<?>> OPAQUE_TYPES = PUBLIC_TYPES.stream()
-            .filter(type -> SECTION.contains("| `" + type.getSimpleName() + "` | all"))
+            .filter(type -> SECTION.lines()
+                    .anyMatch(row -> row.matches("\\|[^|]*`" + type.getSimpleName() + "`[^|]*\\| all.*")))
             .toList();
 
     /// As `Config.get(Setting)`.

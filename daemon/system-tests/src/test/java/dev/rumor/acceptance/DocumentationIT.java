@@ -1,5 +1,7 @@
 package dev.rumor.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rumor.containers.ProductionIT;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
@@ -11,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +41,29 @@ class DocumentationIT {
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
     }
 
+    @Test
+    void usageShowsTheOutputOfAFailedCheck() throws IOException {
+        run(DocumentationPage.parse("failed-check", """
+            ```toml app.toml
+            sources = ["app/"]
+            directory = "live"
+            check = "cat live/missing"
+            ```
+
+            ```console
+            $ ./rumor cluster --nodes 2
+            $ ./rumor set app/rate 100 --wait all
+            n1~k3f9x2/ebnjl7dk1z40
+            $ ./rumor apply app.toml --node 127.0.0.1:7401
+            $ ./rumor usage app/rate
+            HOST CLIENT KEYS USE LAST READ RECEIVED WRITE COMMAND
+            n2 rumor apply/job:app app/* command 2026-12-23T08:00:05.000Z current n1~k3f9x2/ebnjl7dk1z40 app: failed
+            last failure of app on n2: check: the command ended with exit code 1
+             | cat: live/missing: No such file or directory
+            ```
+            """));
+    }
+
     /// Replaces the `npm install` of a reader with the versions of the lock file.
     private static Path npmPackages() {
         ExternalTool npm = ExternalTool.required("npm");
@@ -60,6 +86,19 @@ class DocumentationIT {
             Files.createDirectories(client.getParent());
             Files.createSymbolicLink(client, Checkout.ROOT.resolve("client/node"));
         }
+    }
+
+    /// Saves `app.py` of the path, and as `app.mjs` the program for Node.js with the watch that the page describes.
+    static void saveApplications(Path home) throws IOException {
+        saveFiles(DocumentationPage.read("docs/guides/receive.md"), home);
+        saveFiles(DocumentationPage.read("docs/guides/keys.md"), home);
+        String watch = "await rumor.watch('flags/', { name: 'shop' })";
+        assertThat(Checkout.read("docs/guides/keys.md")).contains(watch);
+        Files.writeString(
+                home.resolve("app.mjs"),
+                Files.readString(home.resolve("purge.mjs"))
+                        .replace("setInterval(", "const flags = " + watch + ";\nsetInterval(")
+                        .replace("'cached:'", "'checkout:', flags.get('checkout') ?? 'on', 'cached:'"));
     }
 
     private void run(DocumentationPage page) throws IOException {

@@ -204,8 +204,7 @@ class ReverseProxyIT {
 
     private List<Program> startExamples(String address) throws IOException {
         Path directory = Files.createTempDirectory(home, "examples");
-        DocumentationIT.saveFiles(DocumentationPage.read("docs/guides/keys.md"), directory);
-        DocumentationIT.saveFiles(DocumentationPage.read("docs/reference/clients.md"), directory);
+        DocumentationIT.saveApplications(directory);
         Stream.of("python3", "node").forEach(ExternalTool::required);
         String url = "RUMOR_URL=http://" + address;
         return List.of(

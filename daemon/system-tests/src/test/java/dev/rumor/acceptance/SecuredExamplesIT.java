@@ -105,7 +105,8 @@ class SecuredExamplesIT {
         for (String name : List.of("n1", "n2", "n3", "n4", "ops")) {
             hosts.put(name, network.add(name, "ip address add 10.0.0." + (hosts.size() + 1) + "/24 dev lan0"));
             profiles.put(name, PROFILE);
-            for (String page : List.of("guides/keys", "reference/clients", "guides/usage", "guides/feature-flags")) {
+            DocumentationIT.saveApplications(directory.resolve(name));
+            for (String page : List.of("guides/usage", "guides/feature-flags")) {
                 DocumentationIT.saveFiles(DocumentationPage.read("docs/" + page + ".md"), directory.resolve(name));
             }
         }

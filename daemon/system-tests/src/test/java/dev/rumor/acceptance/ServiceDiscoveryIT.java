@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with the job of
-/// this page, and with `rumor watch --service`.
+/// Registers two web servers as in `docs/guides/service-discovery.md`, and gives them to nginx with a job,
+/// and with `rumor watch --service`.
 @Tag("discovery")
 class ServiceDiscoveryIT {
 
@@ -32,6 +32,24 @@ class ServiceDiscoveryIT {
 
     private static final String WATCH = "exec rumor watch --service web --line 'server {endpoint};' --write web"
             + " --exec 'nginx -t && nginx -s reload'";
+
+    private static final String JOB = """
+        sources = ["service:web"]
+        files = ["./web.conf.peb"]
+        directory = "conf.d"
+        check = "nginx -t"
+        reload = "nginx -s reload"
+        """;
+
+    private static final String TEMPLATE = """
+        upstream web {
+        {% for each in service("web") %}
+            server {{ each.endpoint | word }};
+        {% else %}
+            server 127.0.0.1:1 down;
+        {% endfor %}
+        }
+        """;
 
     private static final String SERVER = """
         server {
@@ -73,9 +91,8 @@ class ServiceDiscoveryIT {
         DaemonProcess proxy = daemon("proxy", ports.get(1), List.of());
         Backend server = startWebServer(proxy, "first");
         startNginx(proxy);
-        DocumentationIT.saveFiles(PAGE, home);
-        Path job = home.resolve("web.toml");
-        Files.writeString(job, Files.readString(job).replace("/etc/nginx/", ""));
+        Files.writeString(home.resolve("web.toml"), JOB);
+        Files.writeString(home.resolve("web.conf.peb"), TEMPLATE);
         Files.writeString(home.resolve("conf.d/proxy.conf"), SERVER.formatted(ports.get(2)));
 
         start(proxy, "exec rumor apply web.toml");

@@ -122,9 +122,12 @@ public class ProductionIT {
                     assertThat(host.sh("cat ~/output || true").lines()).containsSubsequence(example.output()));
         } else if (command.matches("(export|umask) .*")) {
             terminal += command + "\n";
-        } else if (command.matches("\\./rumor (doctor|consumers)|curl .*")) {
-            // Only these commands change nothing. All others must work at their first attempt.
+        } else if (command.matches("\\./rumor doctor|curl .*")
+                || example.output().contains("handled on 2 of 3 hosts")) {
+            // These show a state that takes some time. All other commands must work at their first attempt.
             await().untilAsserted(() -> compare(example));
+        } else if (command.startsWith("for ")) {
+            hosts.get("ops").sh(terminal + "set -e\n" + command);
         } else {
             compare(example);
         }

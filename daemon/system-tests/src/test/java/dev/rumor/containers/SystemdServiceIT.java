@@ -70,7 +70,7 @@ class SystemdServiceIT {
         sh("dpkg --install /packages/rumor_*_amd64.deb");
         runDocumented("rumor token");
         await().untilAsserted(() -> assertThat(sh("cat /var/log/rumor")).contains("reloaded /etc/rumor/access"));
-        runDocumented("rumor access grant");
+        sh("rumor access grant web --allow 'read * get *' --token-file ops.token >web.token");
         sh("test -s ops.token && runuser -u rumor -- test ! -r ops.token");
         sh("rumor list --token-file web.token && rumor access revoke web --token-file ops.token");
         assertThat(sh("! rumor list --token-file web.token 2>&1")).contains("revoked");
