@@ -94,6 +94,8 @@
     <errorprone.version>2.53.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <license-plugin.version>2.7.1</license-plugin.version>
+    <!-- It uses internal classes of Surefire. After an update of either, check that a failed test shows its log. -->
+    <tree-reporter.version>2.2.1</tree-reporter.version>
 
     <!-- The oldest versions that applications can use. docs/reference/java.md lists them, and LibrariesIT runs them. -->
     <protobuf-oldest.version>3.25.0</protobuf-oldest.version>
@@ -121,6 +123,9 @@
          sizes avoid full garbage collections while it loads classes. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</test.options>
     <test.pages/>
+    <!-- The output of each class goes to target/*-reports/CLASS-output.txt, and that of a failed test also to the
+         console. With -Dtest.quiet=false, all output goes to the console at once. -->
+    <test.quiet>true</test.quiet>
     <test.timeout>10 m</test.timeout>
     <!-- The number of JVMs that run the test classes of a module. Modules that leave a core idle use several. -->
     <test.forks>1</test.forks>
@@ -531,7 +536,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
+          <dependencies>
+            <dependency>
+              <groupId>me.fabriciorby</groupId>
+              <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
+              <version>${tree-reporter.version}</version>
+            </dependency>
+          </dependencies>
           <configuration>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
+              <hideResultsOnSuccess>true</hideResultsOnSuccess>
+              <printStacktraceOnError>true</printStacktraceOnError>
+              <printStacktraceOnFailure>true</printStacktraceOnFailure>
+              <printStdoutOnError>${test.quiet}</printStdoutOnError>
+              <printStdoutOnFailure>${test.quiet}</printStdoutOnFailure>
+              <printStderrOnError>${test.quiet}</printStderrOnError>
+              <printStderrOnFailure>${test.quiet}</printStderrOnFailure>
+            </statelessTestsetInfoReporter>
             <argLine>${test.jvm} ${test.options} ${test.pages} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
@@ -560,7 +582,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
+          <dependencies>
+            <dependency>
+              <groupId>me.fabriciorby</groupId>
+              <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
+              <version>${tree-reporter.version}</version>
+            </dependency>
+          </dependencies>
           <configuration>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
+              <hideResultsOnSuccess>true</hideResultsOnSuccess>
+              <printStacktraceOnError>true</printStacktraceOnError>
+              <printStacktraceOnFailure>true</printStacktraceOnFailure>
+              <printStdoutOnError>${test.quiet}</printStdoutOnError>
+              <printStdoutOnFailure>${test.quiet}</printStdoutOnFailure>
+              <printStderrOnError>${test.quiet}</printStderrOnError>
+              <printStderrOnFailure>${test.quiet}</printStderrOnFailure>
+            </statelessTestsetInfoReporter>
             <argLine>${test.jvm} ${test.options} ${test.pages} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
@@ -900,6 +939,9 @@
               </includes>
               <!-- `.ci/slow-tests` sets maven.test.skip to skip only the compiler. -->
               <skip>false</skip>
+              <!-- Slow tests print their figures and their progress. `.ci/slow-tests` shows them only after a failure. -->
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              <statelessTestsetInfoReporter combine.self="override"/>
               <reportsDirectory>${project.build.directory}/slow-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/slow-reports/summary-${test.run}.xml</summaryFile>
               <tempDir>failsafe-${test.run}</tempDir>
@@ -921,6 +963,8 @@
       <properties>
         <test.fuzzer>-Djazzer.instrument=dev.rumor.**,com.google.protobuf.** -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
         <test.options/>
+        <!-- The fuzzer prints its progress. -->
+        <test.quiet>false</test.quiet>
       </properties>
     </profile>
     <profile>

@@ -345,6 +345,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludes>${test.program}, **/*$*</excludes>
+          <systemPropertyVariables>
+            <!-- For logback-test.xml. -->
+            <test.log.level>INFO</test.log.level>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
