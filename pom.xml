@@ -563,6 +563,10 @@
               <include>**/*IT.java</include>
               <include>**/*Test.java</include>
             </includes>
+            <systemPropertyVariables>
+              <!-- ArchUnit uses SLF4J, which warns in the modules that have no logger. -->
+              <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- A test fails if its node would store data in the home directory. -->
               <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
