@@ -6,6 +6,7 @@ import dev.rumor.client.security.AccessStatement;
 import dev.rumor.client.security.Rights;
 import dev.rumor.proto.client.v2.AccessRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.questions.AccessCodec;
 import dev.rumor.wire.questions.AccessCodec.Submission;
@@ -20,6 +21,7 @@ final class AccessOperations {
             "access",
             "access",
             Size.LARGE,
+            Effect.WRITE,
             request -> request.getAccess().getStatementsCount() > 0,
             request -> submission(request.getAccess()),
             (caller, submission) -> caller.session().changeAccess(submission.statements(), submission.revokedName()),
@@ -36,6 +38,7 @@ final class AccessOperations {
             "access",
             "access",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasAccess,
             ClientRequest::getAccess,
             (caller, request) -> caller.session().listAccess(request.getName()),

@@ -5,7 +5,6 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.wire.frame.FieldLimits;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -27,19 +26,27 @@ public record ClientOperation<A, R>(
         String label,
         String replyLabel,
         Size size,
+        Effect effect,
         Predicate<ClientRequest> selector,
         Function<ClientRequest, A> decoder,
         BiFunction<Caller, A, CompletableFuture<R>> call,
         ReplyEncoder<A, R> encoder,
         Consumer<FieldLimits> limits) {
 
-    private static final Set<String> WRITES = Set.of("forget", "remove_consumer", "dismiss", "restart", "skip_turns");
-
     enum Size {
         /// A client can have thousands of these requests unanswered.
         SMALL,
         /// The request or the reply can be large, so the next request of the connection waits for the reply.
         LARGE
+    }
+
+    /// See [Request#isWrite].
+    enum Effect {
+        READ,
+        /// A reader reports about itself.
+        REPORT,
+        /// The request can change data that other clients see.
+        WRITE
     }
 
     /// @param user the name that the client has stated
@@ -59,16 +66,16 @@ public record ClientOperation<A, R>(
             String label,
             String replyLabel,
             Size size,
+            Effect effect,
             Predicate<ClientRequest> selector,
             Function<ClientRequest, A> decoder,
             BiFunction<Caller, A, CompletableFuture<R>> call,
             ReplyEncoder<A, R> encoder) {
-        this(label, replyLabel, size, selector, decoder, call, encoder, none -> {});
+        this(label, replyLabel, size, effect, selector, decoder, call, encoder, none -> {});
     }
 
-    /// Only the operations that a granted token can use matter, see [Request#isWrite].
     boolean isWrite() {
-        return WRITES.contains(label);
+        return effect == Effect.WRITE;
     }
 
     Request decode(ClientRequest request) {

@@ -14,6 +14,7 @@ import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.MalformedException;
 import dev.rumor.wire.mapping.DiagnosisMapper;
@@ -41,6 +42,7 @@ final class ClusterOperations {
             "members",
             "members",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasMembers,
             ClientRequest::getMembers,
             (caller, _) -> caller.session().overview(),
@@ -50,6 +52,7 @@ final class ClusterOperations {
             "status",
             "status",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasStatus,
             ClientRequest::getStatus,
             (caller, _) -> caller.session().overview(),
@@ -59,6 +62,7 @@ final class ClusterOperations {
             "diagnosis",
             "diagnosis",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasDiagnosis,
             ClientRequest::getDiagnosis,
             (caller, request) -> caller.session().diagnose(request.getName()),
@@ -69,6 +73,7 @@ final class ClusterOperations {
             "doctor",
             "doctor",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasDoctor,
             ClientRequest::getDoctor,
             (caller, _) -> caller.session().doctor(),
@@ -78,6 +83,7 @@ final class ClusterOperations {
             "receipts",
             "receipts",
             Size.SMALL,
+            Effect.READ,
             ClientRequest::hasReceipts,
             request -> record(request.getReceipts()),
             (caller, record) -> caller.session().receipts(record),
@@ -87,6 +93,7 @@ final class ClusterOperations {
             "leave",
             "left",
             Size.SMALL,
+            Effect.WRITE,
             ClientRequest::hasLeave,
             request -> timeLimit(request.getLeave().getWithinMs()),
             (caller, within) -> caller.session().leave(within),
@@ -96,6 +103,7 @@ final class ClusterOperations {
             "evict",
             "evicted",
             Size.SMALL,
+            Effect.WRITE,
             ClientRequest::hasEvict,
             request -> eviction(request.getEvict()),
             (caller, evict) -> caller.session().evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),

@@ -15,6 +15,7 @@ import dev.rumor.proto.client.v2.DismissRequest;
 import dev.rumor.proto.client.v2.EndProcessRequest;
 import dev.rumor.proto.client.v2.HandlingRequest;
 import dev.rumor.proto.client.v2.RemoveConsumerRequest;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.mapping.ConsumerMapper;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class ConsumerOperations {
             "acknowledge",
             "acknowledged",
             Size.LARGE,
+            Effect.REPORT,
             ClientRequest::hasAcknowledge,
             request -> acks(request.getAcknowledge()),
             (caller, acks) -> caller.session()
@@ -50,6 +52,7 @@ final class ConsumerOperations {
             "attempt",
             "attempted",
             Size.LARGE,
+            Effect.REPORT,
             ClientRequest::hasAttempt,
             request -> attempted(request.getAttempt()),
             (caller, asked) -> caller.session()
@@ -61,6 +64,7 @@ final class ConsumerOperations {
             "handling",
             "handling",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasHandling,
             ClientRequest::getHandling,
             (caller, request) -> handling(caller.session().consumers(), request),
@@ -70,6 +74,7 @@ final class ConsumerOperations {
             "consumers",
             "consumers",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasConsumers,
             ClientRequest::getConsumers,
             (caller, request) -> caller.session().consumers().list(request.getHost()),
@@ -79,6 +84,7 @@ final class ConsumerOperations {
             "remove_consumer",
             "consumer_removed",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasRemoveConsumer,
             ClientRequest::getRemoveConsumer,
             (caller, request) -> caller.session().consumers().remove(request.getName(), request.getHost()),
@@ -88,6 +94,7 @@ final class ConsumerOperations {
             "dismiss",
             "dismissed",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasDismiss,
             ClientRequest::getDismiss,
             (caller, request) -> caller.session().consumers().dismiss(request.getName(), request.getHost()),
@@ -97,6 +104,7 @@ final class ConsumerOperations {
             "end_process",
             "process_ended",
             Size.SMALL,
+            Effect.REPORT,
             ClientRequest::hasEndProcess,
             ClientRequest::getEndProcess,
             (caller, request) -> caller.session().consumers().endProcess(request.getProcess()),

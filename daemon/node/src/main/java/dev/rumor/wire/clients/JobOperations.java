@@ -15,6 +15,7 @@ import dev.rumor.proto.client.v2.JobsRequest;
 import dev.rumor.proto.client.v2.RetainJobsRequest;
 import dev.rumor.proto.client.v2.SkipTurnsRequest;
 import dev.rumor.proto.client.v2.WatcherReport;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.mapping.ConsumerMapper;
@@ -32,6 +33,7 @@ final class JobOperations {
             "jobs",
             "jobs",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasJobs,
             ClientRequest::getJobs,
             (caller, request) -> caller.session().jobs().list(request.getHost()),
@@ -41,6 +43,7 @@ final class JobOperations {
             "await_jobs",
             "job_results",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasAwaitJobs,
             ClientRequest::getAwaitJobs,
             (caller, request) -> caller.session()
@@ -59,6 +62,7 @@ final class JobOperations {
             "retain_jobs",
             "jobs_retained",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasRetainJobs,
             request -> new Retention(
                     JobMapper.fromProtobuf(request.getRetainJobs()),
@@ -74,6 +78,7 @@ final class JobOperations {
             "restart",
             "restart",
             Size.LARGE,
+            Effect.READ,
             request -> !request.getRestart().getListedService().isEmpty(),
             request -> new Listing(
                     request.getRestart().getListedService(),
@@ -85,6 +90,7 @@ final class JobOperations {
             "restart",
             "restart",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasRestart,
             request -> JobMapper.fromProtobuf(request.getRestart()),
             (caller, step) -> caller.session().jobs().restart(step),
@@ -94,6 +100,7 @@ final class JobOperations {
             "skip_turns",
             "turns_skipped",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasSkipTurns,
             ClientRequest::getSkipTurns,
             (caller, request) -> caller.session().jobs().skipTurns(request.getService()),

@@ -13,6 +13,7 @@ import dev.rumor.proto.client.v2.ForgetRequest;
 import dev.rumor.proto.client.v2.SchemaReply;
 import dev.rumor.proto.client.v2.SchemaRequest;
 import dev.rumor.proto.client.v2.UsageRequest;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.mapping.HistoryMapper;
 import dev.rumor.wire.mapping.ProtobufMapper;
@@ -36,6 +37,7 @@ final class KeyOperations {
             "history",
             "history_page",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasHistory,
             request -> new HistoryRead(
                     HistoryMapper.fromProtobuf(request.getHistory()), HistoryMapper.filter(request.getHistory())),
@@ -46,6 +48,7 @@ final class KeyOperations {
             "usage",
             "usage",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasUsage,
             ClientRequest::getUsage,
             (caller, request) -> caller.session().usage(request.getKey(), request.getPrefix()),
@@ -55,6 +58,7 @@ final class KeyOperations {
             "forget",
             "forgotten",
             Size.LARGE,
+            Effect.WRITE,
             ClientRequest::hasForget,
             ClientRequest::getForget,
             (caller, request) -> caller.session()
@@ -65,6 +69,7 @@ final class KeyOperations {
             "set_schema",
             "schema_set",
             Size.LARGE,
+            Effect.WRITE,
             request -> request.getSchema().hasSet(),
             request -> change(request.getSchema(), schema -> SchemaMapper.rule(schema.getSet())),
             (caller, set) -> caller.session().schemas().set(set.subject(), caller.note(set.message()), set.waitFor()),
@@ -74,6 +79,7 @@ final class KeyOperations {
             "delete_schema",
             "schema_deleted",
             Size.LARGE,
+            Effect.WRITE,
             request -> request.getSchema().hasDelete(),
             request -> change(request.getSchema(), SchemaRequest::getDelete),
             (caller, delete) -> caller.session()
@@ -88,6 +94,7 @@ final class KeyOperations {
             "schemas",
             "schemas",
             Size.LARGE,
+            Effect.READ,
             ClientRequest::hasSchema,
             request -> checkList(request.getSchema()),
             (caller, _) -> caller.session().schemas().list(),

@@ -11,6 +11,7 @@ import dev.rumor.proto.client.v2.DeploySpec;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.wire.clients.ClientOperation.Caller;
+import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.FieldLimits;
 import dev.rumor.wire.mapping.DeployMapper;
@@ -36,6 +37,7 @@ final class RolloutOperations {
             "rollout",
             "rollouts",
             Size.LARGE,
+            Effect.READ,
             request -> has(request, RolloutVerb.LIST),
             RolloutOperations::decode,
             (caller, _) -> caller.session().rollouts().list(),
@@ -47,6 +49,7 @@ final class RolloutOperations {
             "rollout",
             "deployed",
             Size.LARGE,
+            Effect.WRITE,
             request -> has(request, RolloutVerb.DEPLOY) || has(request, RolloutVerb.DRY_RUN),
             RolloutOperations::decode,
             RolloutOperations::deploy,
@@ -57,6 +60,7 @@ final class RolloutOperations {
             "rollout",
             "rollout",
             Size.LARGE,
+            Effect.WRITE,
             request -> request.hasRollout() || request.hasDeployment(),
             RolloutOperations::decode,
             RolloutOperations::control,

@@ -58,6 +58,31 @@ class ClientOperationsTest {
         assertThat(decode(ClientRequest.newBuilder().setDeployment(content))).isEqualTo(expected);
     }
 
+    /// The request removes jobs and consumers, so a returning node must first learn whether the token is revoked.
+    @Test
+    void retainingJobsIsAWrite() throws MalformedException {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getRetainJobsBuilder();
+
+        Request decoded = decode(request);
+
+        assertThat(decoded).isInstanceOf(Request.Call.class);
+        assertThat(decoded.isWrite()).isTrue();
+    }
+
+    @Test
+    void theseOperationsAreWrites() {
+        String writes = """
+            leave evict remove_consumer dismiss retain_jobs restart skip_turns forget set_schema delete_schema
+            access rollout rollout
+            """;
+
+        assertThat(ClientOperations.ALL)
+                .filteredOn(ClientOperation::isWrite)
+                .map(ClientOperation::label)
+                .containsExactlyInAnyOrder(writes.split("\\s+"));
+    }
+
     @Test
     void theLabelsOfTheMetricsStay() {
         String requests = """
