@@ -1,6 +1,7 @@
 package dev.rumor.client.shared;
 
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.util.List;
@@ -45,7 +46,6 @@ public final class ReaderText {
     }
 
     public static String abridge(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
-                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+        return ShortList.PLAIN.first(MAX_NAMES, names);
     }
 }

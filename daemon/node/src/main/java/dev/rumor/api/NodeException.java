@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.text.ShortList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -107,12 +108,10 @@ public final class NodeException extends RuntimeException {
         if (silentSeeds.isEmpty()) {
             return notSynchronised();
         }
-        int named = Math.min(silentSeeds.size(), MAX_NAMED_SEEDS);
         return new NodeException(
                 ErrorCode.NOT_READY,
                 "the node is not ready: it has not synchronised with its cluster yet, and has no answer from "
-                        + String.join(", ", silentSeeds.subList(0, named))
-                        + (named < silentSeeds.size() ? " and " + (silentSeeds.size() - named) + " more" : "")
+                        + ShortList.PLAIN.first(MAX_NAMED_SEEDS, silentSeeds)
                         + "; start these seeds or remove them from --seeds, or give --first to one node of a new"
                         + " cluster");
     }

@@ -12,6 +12,7 @@ import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.Health;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Duplicate;
 import dev.rumor.protocol.Status.MemberStatus;
@@ -223,8 +224,7 @@ final class ClusterFindings {
     }
 
     static String names(List<String> all) {
-        return all.stream().sorted().limit(MAX_NAMED).collect(Collectors.joining(", "))
-                + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
+        return ShortList.PLAIN.first(MAX_NAMED, all.stream().sorted().toList());
     }
 
     private void add(Severity severity, String kind, String member, String message, String remedy) {

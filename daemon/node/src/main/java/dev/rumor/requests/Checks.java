@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
@@ -55,11 +56,9 @@ final class Checks {
                     ? Optional.empty()
                     : Optional.of(new NodeException(ErrorCode.NOT_READY, problem + " and about to rise; try again"));
         }
-        int named = Math.min(older.size(), MAX_NAMED_MEMBERS);
         return Optional.of(new NodeException(
                 ErrorCode.NEEDS_UPGRADE,
-                problem + ": upgrade " + String.join(", ", older.subList(0, named))
-                        + (named < older.size() ? " and " + (older.size() - named) + " more" : "")
+                problem + ": upgrade " + ShortList.PLAIN.first(MAX_NAMED_MEMBERS, older)
                         + " and remove --max-cluster-version there, or evict members that will not return"));
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.rollouts;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.host.RolloutCounts;
 import dev.rumor.keys.replica.KeyValues;
@@ -144,7 +145,7 @@ public final class RolloutMonitor {
         int others = now.values().size() - 1;
         String text = TerminalText.escape(
                 "rollout " + now.id() + " of '" + now.values().getFirst().key() + "'"
-                        + (others == 0 ? "" : " and " + others + " more") + ": "
+                        + ShortList.PLAIN.more(others) + ": "
                         + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
                         + now.stages().size() + (now.reason().isEmpty() ? "" : "; " + now.reason()));
         if (now.phase() == Phase.FAILED || now.phase() == Phase.PAUSED) {

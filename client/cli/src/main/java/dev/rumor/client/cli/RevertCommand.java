@@ -29,6 +29,7 @@ import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.shared.RevertTarget;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.time.ZoneId;
@@ -275,9 +276,7 @@ final class RevertCommand implements Callable<Integer> {
         }
         plan.steps().forEach(step -> print(step, client));
         if (plan.changes() > plan.steps().size()) {
-            stdio.out()
-                    .println("... and "
-                            + Quantity.number(plan.changes() - plan.steps().size()) + " more");
+            stdio.out().println("..." + ShortList.GROUPED.more(plan.changes() - plan.steps().size()));
         }
     }
 

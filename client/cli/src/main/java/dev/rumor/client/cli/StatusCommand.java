@@ -23,6 +23,7 @@ import dev.rumor.client.json.ConsumerJson;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -159,12 +160,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static String missing(Receipts receipts) {
-        return names(receipts.missing(), receipts.active() - receipts.stored());
-    }
-
-    private static String names(List<String> first, int count) {
-        int more = count - first.size();
-        return String.join(", ", first) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
+        return ShortList.GROUPED.of(receipts.missing(), receipts.active() - receipts.stored());
     }
 
     private void printStatus(RumorClient client) {
@@ -234,7 +230,7 @@ public final class StatusCommand implements Callable<Integer> {
                         + (each.getValue().isNegative() ? " behind" : " ahead"))
                 .toList();
         if (!clocks.isEmpty()) {
-            table.row("clocks", names(clocks.subList(0, Math.min(MAX_NAMED, clocks.size())), clocks.size()));
+            table.row("clocks", ShortList.GROUPED.of(clocks.subList(0, Math.min(MAX_NAMED, clocks.size())), clocks.size()));
         }
     }
 
@@ -260,7 +256,7 @@ public final class StatusCommand implements Callable<Integer> {
         List<String> names = versions.heldBackBy();
         List<String> first = names.subList(0, Math.min(MAX_NAMED, names.size()));
         return "cluster version " + versions.cluster()
-                + (names.isEmpty() ? "" : ", held back by " + names(first, names.size()));
+                + (names.isEmpty() ? "" : ", held back by " + ShortList.GROUPED.of(first, names.size()));
     }
 
     private static Table logs(Status status) {

@@ -7,6 +7,7 @@ import dev.rumor.client.cli.files.FileWrites;
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.watch.CommandGate;
 import dev.rumor.client.cli.watch.HostLookups;
+import dev.rumor.client.text.ShortList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -329,7 +330,7 @@ final class JobUpdater {
     }
 
     private Optional<String> describe(SortedMap<String, StepFailure> omitted) {
-        String more = omitted.size() > 1 ? " and " + (omitted.size() - 1) + " more" : "";
+        String more = ShortList.PLAIN.more(omitted.size() - 1);
         return omitted.entrySet().stream()
                 .findFirst()
                 .map(first -> "left out the change of the instance " + first.getKey() + more + ": "

@@ -6,7 +6,7 @@ import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.text.ManifestKey;
-import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +127,7 @@ final class RolloutText {
                 .sorted(Comparator.comparing(ManifestKey::matches))
                 .limit(limit)
                 .toList();
-        return shown.isEmpty() ? InputKey.count(count) : list(shown, count);
+        return shown.isEmpty() ? InputKey.count(count) : ShortList.GROUPED.of(shown, count);
     }
 
     static String names(List<RolloutStatus.Host> hosts) {
@@ -137,12 +137,7 @@ final class RolloutText {
     }
 
     static String list(List<String> all) {
-        return list(all.stream().limit(MAX_NAMES).toList(), all.size());
-    }
-
-    private static String list(List<String> shown, int count) {
-        int more = count - shown.size();
-        return String.join(", ", shown) + (more == 0 ? "" : " and " + Quantity.number(more) + " more");
+        return ShortList.GROUPED.first(MAX_NAMES, all);
     }
 
     static Map<RolloutStatus.HostState, List<RolloutStatus.Host>> byState(List<RolloutStatus.Host> hosts) {

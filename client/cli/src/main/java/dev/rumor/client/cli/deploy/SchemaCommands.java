@@ -22,6 +22,7 @@ import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.SchemaJson;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import java.io.File;
 import java.io.IOException;
@@ -133,8 +134,7 @@ public final class SchemaCommands {
                 + Quantity.number(report.invalid()) + " invalid");
         report.violations().forEach(each -> lines.add("  " + each.key() + ": " + each.problem()));
         if (report.invalid() > report.violations().size()) {
-            lines.add("  and "
-                    + Quantity.number(report.invalid() - report.violations().size()) + " more");
+            lines.add(" " + ShortList.GROUPED.more(report.invalid() - report.violations().size()));
         }
         if (report.unchecked() > 0) {
             lines.add("not checked within the time limit: " + InputKey.count(report.unchecked()));

@@ -2,6 +2,7 @@ package dev.rumor.client.cli.files;
 
 import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyWrites;
+import dev.rumor.client.text.ShortList;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -82,7 +83,7 @@ public interface ChangeTarget {
     /// @param keys those that the host uses, and that the watcher may no longer get
     static Optional<String> lostRights(Stream<String> keys) {
         List<String> lost = keys.sorted().toList();
-        String more = lost.size() > 1 ? " and " + (lost.size() - 1) + " more" : "";
+        String more = ShortList.PLAIN.more(lost.size() - 1);
         return lost.stream().findFirst().map(key -> "the right 'get' is missing for '" + key + "'" + more);
     }
 

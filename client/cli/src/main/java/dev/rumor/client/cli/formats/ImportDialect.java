@@ -2,7 +2,7 @@ package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
-import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.ShortList;
 import java.nio.charset.Charset;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -172,13 +171,9 @@ final class ImportDialect {
 
     void report(String file, Consumer<String> notes) {
         warnings.forEach((text, lines) -> {
-            String listed =
-                    lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
-            String more = lines.size() > MAX_LISTED_LINES
-                    ? " and " + Quantity.number(lines.size() - MAX_LISTED_LINES) + " more"
-                    : "";
+            String listed = ShortList.GROUPED.first(MAX_LISTED_LINES, lines.stream().map(String::valueOf).toList());
             notes.accept(
-                    "warning: " + file + (lines.size() == 1 ? ", line " : ", lines ") + listed + more + ": " + text);
+                    "warning: " + file + (lines.size() == 1 ? ", line " : ", lines ") + listed + ": " + text);
         });
     }
 }

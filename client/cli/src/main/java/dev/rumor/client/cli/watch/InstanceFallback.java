@@ -2,6 +2,7 @@ package dev.rumor.client.cli.watch;
 
 import dev.rumor.client.cli.state.InstanceList;
 import dev.rumor.client.cli.state.InstanceList.Line;
+import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -175,9 +176,6 @@ final class InstanceFallback {
     }
 
     private static String names(List<Line> lines) {
-        String first =
-                lines.stream().map(Line::instance).sorted().limit(MAX_NAMED).collect(Collectors.joining(", "));
-        return TerminalText.escape(first)
-                + (lines.size() > MAX_NAMED ? " and " + (lines.size() - MAX_NAMED) + " more" : "");
+        return TerminalText.escape(ShortList.PLAIN.first(MAX_NAMED, lines.stream().map(Line::instance).sorted().toList()));
     }
 }
