@@ -84,6 +84,16 @@ public record Library(String artifact, String version) {
         }
     }
 
+    /// Runs a check of libraries, and returns its message if it throws an [IllegalStateException].
+    public static Optional<String> findProblem(Runnable check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (IllegalStateException unfit) {
+            return Optional.of(String.valueOf(unfit.getMessage()));
+        }
+    }
+
     /// Checks the only library of the client.
     ///
     /// @throws IllegalStateException if the generated classes of Rumor cannot work with its version

@@ -40,11 +40,7 @@ final class NodeLibraries {
     }
 
     private static void warnIfFails(Config config, String consequence, Runnable check) {
-        try {
-            check.run();
-        } catch (IllegalStateException unfit) {
-            LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, unfit.getMessage());
-        }
+        Library.findProblem(check).ifPresent(problem -> LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, problem));
     }
 
     private static void checkSqlite() {

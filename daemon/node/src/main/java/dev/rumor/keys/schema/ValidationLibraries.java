@@ -12,12 +12,7 @@ final class ValidationLibraries {
 
     /// The node starts in any case, because the application may use no rules.
     static void warnIfTooOld() {
-        try {
-            check();
-        } catch (IllegalStateException tooOld) {
-            LoggerFactory.getLogger(ValidationLibraries.class)
-                    .warn("rules for values can fail: {}", tooOld.getMessage());
-        }
+        Library.findProblem(ValidationLibraries::check).ifPresent(problem -> LoggerFactory.getLogger(ValidationLibraries.class).warn("rules for values can fail: {}", problem));
     }
 
     /// @throws IllegalStateException if a library is too old
@@ -40,11 +35,6 @@ final class ValidationLibraries {
 
     /// An old library is the likely cause of a failure, and the user can replace it.
     static String explain(Throwable failure) {
-        try {
-            check();
-            return failure.toString();
-        } catch (IllegalStateException tooOld) {
-            return tooOld.getMessage() + " (" + failure + ")";
-        }
+        return Library.findProblem(ValidationLibraries::check).map(problem -> problem + " (" + failure + ")").orElseGet(failure::toString);
     }
 }
