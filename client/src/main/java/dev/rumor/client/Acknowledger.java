@@ -75,21 +75,21 @@ public final class Acknowledger {
 
     /// Call this before the application gets the event.
     public synchronized ReadEvent delivered(ReadEvent event) {
-        unacknowledged.add(firstId(event));
+        unacknowledged.add(records(event).first());
         return event;
     }
 
-    private static RecordId firstId(ReadEvent event) {
-        return event instanceof ReadEvent.Gap gap
-                ? gap.records().first()
-                : ((ReadEvent.Received) event).record().id();
+    /// The records that an acknowledgement of this event covers.
+    public static RecordRange records(ReadEvent event) {
+        return event instanceof ReadEvent.Received received
+                ? new RecordRange(received.record().id(), received.record().id().number())
+                : ((ReadEvent.Gap) event).records();
     }
 
     /// Ignores an event that is acknowledged already, or that an earlier connection has delivered.
     public void acknowledge(ReadEvent event, Outcome outcome) {
-        RecordId first = firstId(Arguments.required(event, "event"));
-        long last = event instanceof ReadEvent.Gap gap ? gap.records().last() : first.number();
-        if (add(first, last, Arguments.required(outcome, "outcome"))) {
+        RecordRange records = records(Arguments.required(event, "event"));
+        if (add(records.first(), records.last(), Arguments.required(outcome, "outcome"))) {
             sendNext();
         }
     }

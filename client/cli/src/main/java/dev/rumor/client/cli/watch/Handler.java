@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.Acknowledger;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.client.text.HostText;
 import dev.rumor.client.text.Quantity;
@@ -44,10 +44,11 @@ public record Handler(
     ///
     /// @param key of its origin; empty if it is unknown
     Optional<Outcome> refuse(ReadEvent event, String key, Instant now) {
-        String member = firstId(event).node();
+        RecordId first = Acknowledger.records(event).first();
+        String member = first.node();
         // A gap with this tag can hide records of any member.
         boolean isOfAnyMember =
-                event instanceof ReadEvent.Gap && firstId(event).origin().endsWith("~000000");
+                event instanceof ReadEvent.Gap && first.origin().endsWith("~000000");
         List<String> keys = origins.keys();
         if (!isOfAnyMember && !origins.all().isEmpty() && !origins.matchesName(member) && !keys.contains(key)) {
             String subject = (keys.isEmpty() ? "" : "the key of ") + "the origin " + member;
@@ -68,7 +69,7 @@ public record Handler(
     Map<String, String> environment(ReadEvent event, long attempt) {
         Map<String, String> all = new HashMap<>(connection);
         List.of("RUMOR_ID", "RUMOR_TOPIC", "RUMOR_TIME", "RUMOR_GAP").forEach(name -> all.put(name, ""));
-        all.put("RUMOR_ORIGIN", firstId(event).node());
+        all.put("RUMOR_ORIGIN", Acknowledger.records(event).first().node());
         all.put("RUMOR_ATTEMPT", String.valueOf(attempt));
         if (event instanceof ReadEvent.Received received) {
             all.put("RUMOR_ID", received.record().id().toString());
@@ -78,15 +79,5 @@ public record Handler(
             all.put("RUMOR_GAP", ((ReadEvent.Gap) event).records().toString());
         }
         return all;
-    }
-
-    static RecordId firstId(ReadEvent event) {
-        return records(event).first();
-    }
-
-    static RecordRange records(ReadEvent event) {
-        return event instanceof ReadEvent.Received received
-                ? new RecordRange(received.record().id(), received.record().id().number())
-                : ((ReadEvent.Gap) event).records();
     }
 }

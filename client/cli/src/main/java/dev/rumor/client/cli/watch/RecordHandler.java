@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.Acknowledger;
 import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
@@ -43,7 +44,7 @@ public final class RecordHandler {
                     ? other instanceof ReadEvent.Received again
                             && received.record().equals(again.record())
                     : other instanceof ReadEvent.Gap
-                            && Handler.records(event).equals(Handler.records(other))
+                            && Acknowledger.records(event).equals(Acknowledger.records(other))
                             && outcome.kind() != Outcome.Kind.HANDLED;
         }
     }
@@ -125,7 +126,7 @@ public final class RecordHandler {
                 return true;
             }
 
-            Attempt attempt = new Attempt(Handler.records(event), runner, past.number() + 1, Optional.empty());
+            Attempt attempt = new Attempt(Acknowledger.records(event), runner, past.number() + 1, Optional.empty());
             Attempt.Answer answer = begin(consumer, event, attempt);
             state = answer.state();
             if (state == Attempt.State.UNANSWERED) {
@@ -175,7 +176,7 @@ public final class RecordHandler {
     }
 
     private static String origin(ReadEvent event) {
-        return Handler.firstId(event).origin();
+        return Acknowledger.records(event).first().origin();
     }
 
     private static Attempt.Store store(RecordConsumer consumer) {
@@ -247,7 +248,7 @@ public final class RecordHandler {
     }
 
     private void log(ReadEvent event, String message) {
-        log.accept((event instanceof ReadEvent.Gap ? "gap " : "record ") + Handler.records(event) + ": " + message);
+        log.accept((event instanceof ReadEvent.Gap ? "gap " : "record ") + Acknowledger.records(event) + ": " + message);
     }
 
     private Duration pause(Past past) {

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.Acknowledger;
 import dev.rumor.client.Attempt;
 import dev.rumor.client.Outcome;
 import dev.rumor.client.ReadEvent;
@@ -323,7 +324,7 @@ class RecordHandlerTest {
         public ReadEvent next() {
             isConnected = true;
             keys.setLast(
-                    keysByOrigin.getOrDefault(Handler.firstId(events.element()).origin(), ""));
+                    keysByOrigin.getOrDefault(Acknowledger.records(events.element()).first().origin(), ""));
             return events.remove();
         }
 
