@@ -54,6 +54,17 @@ public final class ApiMapper {
         }
     }
 
+    /// Like [#origin], for an id in the request of a client.
+    ///
+    /// @throws NodeException if the id does not contain a valid origin
+    public static Origin requireOrigin(RecordId id) {
+        try {
+            return origin(id);
+        } catch (IllegalArgumentException invalid) {
+            throw new NodeException(ErrorCode.INVALID, String.valueOf(invalid.getMessage()));
+        }
+    }
+
     /// For errors: the id, followed by the id of 0.1 that a user may have entered instead.
     public static String describe(RecordId id) {
         String tag = id.origin().substring(id.origin().indexOf('~') + 1);

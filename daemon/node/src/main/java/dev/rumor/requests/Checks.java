@@ -2,11 +2,8 @@ package dev.rumor.requests;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RecordId;
 import dev.rumor.client.text.ShortList;
-import dev.rumor.host.ApiMapper;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.wire.frame.MalformedException;
@@ -74,10 +71,6 @@ final class Checks {
     static byte[] encode(String topic, byte[] payload, int maxPayload) {
         payload(payload.length, maxPayload, 0);
         return parse(() -> RecordCodec.encode(topic, payload));
-    }
-
-    static Origin origin(RecordId id) {
-        return parse(() -> ApiMapper.origin(id));
     }
 
     static <T> T parse(Parser<T> parser) {

@@ -28,6 +28,7 @@ import dev.rumor.client.SentRecord;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.TrustedOrigins;
+import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.protocol.log.Run;
@@ -180,7 +181,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
 
         Subject subject(RecordId first, boolean withReplies) {
             List<Long> numbers = indexes.stream().map(k -> first.number() + k).toList();
-            return new Subject(Checks.origin(first), numbers, topic, checksum, withReplies);
+            return new Subject(ApiMapper.requireOrigin(first), numbers, topic, checksum, withReplies);
         }
     }
 
@@ -249,7 +250,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
             SentRecord sent, long millis, boolean isVerified, OptionalLong deadline, Answer<Handling> answer) {
         RecordId id = sent.id();
         var subject = new Subject(
-                Checks.origin(id),
+                ApiMapper.requireOrigin(id),
                 List.of(id.number()),
                 sent.topic(),
                 sent.checksum(),
@@ -281,7 +282,7 @@ record ConsumerRequests(ClientSession session) implements Consumers {
         }
         session.parts
                 .subscriptions()
-                .findRun(Checks.origin(id), id.number())
+                .findRun(ApiMapper.requireOrigin(id), id.number())
                 .thenAccept(run -> answer.run(_ -> {
                     Optional<StoredRecord> record = run.flatMap(found -> Subscriptions.recordOf(found, id.number()));
                     if (run.isPresent() && record.isEmpty()) {

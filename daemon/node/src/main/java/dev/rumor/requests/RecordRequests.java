@@ -131,7 +131,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
 
     void find(RecordId id, Answer<ReceivedRecord> answer) {
         Checks.allow(client.rights().readDenial(Optional.empty()));
-        Origin origin = Checks.origin(id);
+        Origin origin = ApiMapper.requireOrigin(id);
         answer.runOnLoop(() -> parts.subscriptions()
                 .find(origin, id.number())
                 .thenAccept(found -> answer.run(same -> answer.succeeded(checkRecord(id, found)))));
@@ -150,7 +150,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     void receipts(RecordId id, Answer<Receipts> answer, KeyRequests keys) {
-        Origin origin = Checks.origin(id);
+        Origin origin = ApiMapper.requireOrigin(id);
         Consumer<Optional<Receipts>> received = known -> answer.succeeded(
                 known.orElseThrow(() -> notKnown("this node does not know which members have stored ", id)));
         keys.whenSynchronised(

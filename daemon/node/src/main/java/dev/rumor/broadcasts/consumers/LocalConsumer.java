@@ -475,14 +475,10 @@ final class LocalConsumer implements ConsumerFeed.Listener {
     }
 
     private static Origin origin(RecordRange records) {
-        try {
-            if (records.last() < records.first().number()) {
-                throw new IllegalArgumentException("the last record of an acknowledgement precedes its first one");
-            }
-            return ApiMapper.origin(records.first());
-        } catch (IllegalArgumentException invalid) {
-            throw new NodeException(ErrorCode.INVALID, String.valueOf(invalid.getMessage()));
+        if (records.last() < records.first().number()) {
+            throw new NodeException(ErrorCode.INVALID, "the last record of an acknowledgement precedes its first one");
         }
+        return ApiMapper.requireOrigin(records.first());
     }
 
     // --- changes of the logs
