@@ -3,9 +3,7 @@ package dev.rumor.client.cli.common;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import org.jspecify.annotations.NullMarked;
 
 /// Handles SIGHUP, with which operators ask a service to read its files again.
@@ -53,31 +51,13 @@ public final class Hangup {
     }
 
     /// The JVM refuses to handle an ignored signal. So the harmless function `getpid` handles it until the JVM does.
-    /// This module compiles for Java 17, which lacks `java.lang.foreign`, but the launcher runs a newer Java.
     private static void stopIgnoring() throws ReflectiveOperationException {
-        Object linker = foreign("Linker").getMethod("nativeLinker").invoke(null);
-        Object library = foreign("Linker").getMethod("defaultLookup").invoke(linker);
-        Method find = foreign("SymbolLookup").getMethod("findOrThrow", String.class);
-        Object layouts = Array.newInstance(foreign("MemoryLayout"), 2);
-        Array.set(layouts, 0, foreign("ValueLayout").getField("JAVA_INT").get(null));
-        Array.set(layouts, 1, foreign("ValueLayout").getField("ADDRESS").get(null));
-        Object signature = foreign("FunctionDescriptor")
-                .getMethod("ofVoid", layouts.getClass())
-                .invoke(null, layouts);
-        Object options = Array.newInstance(foreign("Linker$Option"), 0);
-        MethodHandle signal = (MethodHandle) foreign("Linker")
-                .getMethod(
-                        "downcallHandle", foreign("MemorySegment"), foreign("FunctionDescriptor"), options.getClass())
-                .invoke(linker, find.invoke(library, "signal"), signature, options);
+        MethodHandle signal = CLibrary.function("signal", "JAVA_INT", "ADDRESS");
         try {
-            signal.invoke(SIGHUP, find.invoke(library, "getpid"));
+            signal.invoke(SIGHUP, CLibrary.address("getpid"));
         } catch (Throwable failed) {
             throw new InvocationTargetException(failed);
         }
-    }
-
-    private static Class<?> foreign(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
     }
 
     private static boolean hasTerminal() {

@@ -1,10 +1,9 @@
 package dev.rumor.client.cli.files;
 
+import dev.rumor.client.cli.common.CLibrary;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
@@ -18,9 +17,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// The extended attributes of files on Linux. No method follows a symbolic link.
 ///
-/// Java has an API only for the attributes named `user.*`, and many hosts lack `getfacl`. So this class calls the C
-/// library through `java.lang.foreign`, which is part of each runtime. It needs reflection, because this module is
-/// compiled for Java 17.
+/// Java has an API only for the attributes named `user.*`, and many hosts lack `getfacl`. So this class calls the
+/// [CLibrary].
 @NullMarked
 final class ExtendedAttributes {
 
@@ -115,40 +113,10 @@ final class ExtendedAttributes {
 
         private synchronized Linked linked() throws ReflectiveOperationException {
             if (linked.isEmpty()) {
-                linked = Optional.of(new Linked(link(), type("MemorySegment").getMethod("ofBuffer", Buffer.class)));
+                MethodHandle handle = CLibrary.functionWithErrno(name, result, parameters.toArray(String[]::new));
+                linked = Optional.of(new Linked(handle, CLibrary.segmentOfBuffer()));
             }
             return linked.get();
-        }
-
-        private MethodHandle link() throws ReflectiveOperationException {
-            Object linker = type("Linker").getMethod("nativeLinker").invoke(null);
-            Object library = type("Linker").getMethod("defaultLookup").invoke(linker);
-            Optional<?> address = (Optional<?>)
-                    type("SymbolLookup").getMethod("find", String.class).invoke(library, name);
-            Object options = Array.newInstance(type("Linker$Option"), 1);
-            Method capture = type("Linker$Option").getMethod("captureCallState", String[].class);
-            Array.set(options, 0, capture.invoke(null, (Object) new String[] {"errno"}));
-            return (MethodHandle) type("Linker")
-                    .getMethod("downcallHandle", type("MemorySegment"), type("FunctionDescriptor"), options.getClass())
-                    .invoke(linker, address.orElseThrow(), descriptor(), options);
-        }
-
-        private Object descriptor() throws ReflectiveOperationException {
-            Object layouts = Array.newInstance(type("MemoryLayout"), parameters.size());
-            for (int k = 0; k < parameters.size(); k++) {
-                Array.set(layouts, k, layout(parameters.get(k)));
-            }
-            return type("FunctionDescriptor")
-                    .getMethod("of", type("MemoryLayout"), layouts.getClass())
-                    .invoke(null, layout(result), layouts);
-        }
-
-        private static Object layout(String constant) throws ReflectiveOperationException {
-            return type("ValueLayout").getField(constant).get(null);
-        }
-
-        private static Class<?> type(String simpleName) throws ClassNotFoundException {
-            return Class.forName("java.lang.foreign." + simpleName);
         }
     }
 }
