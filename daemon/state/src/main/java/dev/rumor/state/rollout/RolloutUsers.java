@@ -59,6 +59,14 @@ final class RolloutUsers {
         boolean hasWorkingGate() {
             return hasCommand || checks.passing() > 0;
         }
+
+        boolean hasWorkingAndFailingGates() {
+            return hasWorkingGate() && checks.failing() > 0;
+        }
+
+        boolean hasNeitherCommandNorChecks() {
+            return !hasWorkingGate() && checks.failing() == 0;
+        }
     }
 
     private final RolloutRequest request;
@@ -103,7 +111,8 @@ final class RolloutUsers {
                         .thenComparing(each -> !isNamed(each))
                         .thenComparing(each -> !each.hasWorkingGate())
                         .thenComparing(each -> !hasGates(each))
-                        .thenComparing(each -> each.checks.failing() > 0 == each.hasWorkingGate())
+                        .thenComparing(Candidate::hasWorkingAndFailingGates)
+                        .thenComparing(Candidate::hasNeitherCommandNorChecks)
                         .thenComparing(Candidate::strongest, Comparator.reverseOrder())
                         .thenComparing(each -> failures.hasNotRead(each.member.name()))
                         .thenComparing(each -> each.member.origin().equals(status.origin())))
