@@ -42,7 +42,7 @@ final class ChangeApplier {
     private final Optional<RevertRepair> repair;
 
     /// The published result of the current change; empty before the first attempt.
-    private String published = "";
+    private Optional<ChangeResult> published = Optional.empty();
 
     /// The [KeyState#withdrawals] of the state before the current one.
     private int withdrawals;
@@ -97,7 +97,7 @@ final class ChangeApplier {
             }
             isReturn = isNew ? target.isReturn(next) : isReturn;
             // Halted hosts must not all continue at the same time.
-            if ((isNew || published.startsWith(HostResults.HALTED)) && !isWithdrawal(next)) {
+            if ((isNew || published.filter(ChangeResult::isHalted).isPresent()) && !isWithdrawal(next)) {
                 delay.run();
                 next = reader.newest();
             }
@@ -106,7 +106,7 @@ final class ChangeApplier {
                 return true;
             }
             if (last == null || !next.repeats(last)) {
-                published = "";
+                published = Optional.empty();
                 pause = Optional.empty();
             }
             last = next;
@@ -115,15 +115,15 @@ final class ChangeApplier {
                 return false;
             }
             try {
-                String result = change(next);
-                InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
+                ChangeResult result = change(next);
+                InstanceFallback.Result part = result.isFailed()
                         ? fallBack(next.instances(), reader)
                         : InstanceFallback.Result.NONE;
                 if (part.isApplied()) {
                     past.clearFailures();
-                    result = success() + without(part.omitted(), "rejected instance", "rejected instances");
+                    result = success().without(part.omitted(), "rejected instance", "rejected instances");
                 }
-                boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
+                boolean isComplete = result.isOk() && target.blockedFiles() == 0;
                 pause = (retries && !isComplete) || part.needsRetry()
                         ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                         : Optional.empty();
@@ -172,7 +172,7 @@ final class ChangeApplier {
     }
 
     /// Unlike a gate, the doctor also learns of problems that the current change has not caused.
-    private Supplier<String> problem(String result, boolean isComplete, InstanceFallback.Result part) {
+    private Supplier<String> problem(ChangeResult result, boolean isComplete, InstanceFallback.Result part) {
         if (!isComplete) {
             return () -> "its last change is not applied: " + reason(result);
         }
@@ -181,10 +181,12 @@ final class ChangeApplier {
                 : target.whyOutdated();
     }
 
-    private static String reason(String result) {
-        return result.startsWith(HostResults.OK)
-                ? "a file cannot be written"
-                : result.replaceFirst("^" + HostResults.FAILED, "");
+    private static String reason(ChangeResult result) {
+        return switch (result.kind()) {
+            case OK -> "a file cannot be written";
+            case FAILED -> result.detail();
+            case HALTED -> result.text();
+        };
     }
 
     /// The return to the stable values protects this host, so neither a delay nor other hosts may prevent it.
@@ -196,38 +198,37 @@ final class ChangeApplier {
         return Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
     }
 
-    private void report(String change, String result, Optional<Duration> pause) {
-        if (!result.startsWith(HostResults.OK)) {
-            stdio.printError("change " + change + " " + result
+    private void report(String change, ChangeResult result, Optional<Duration> pause) {
+        if (!result.isOk()) {
+            stdio.printError("change " + change + " " + result.text()
                     + pause.map(time -> "; next attempt in " + Quantity.format(time))
                             .orElse(""));
         }
         // Other hosts count the failures, so a halted retry must not withdraw one.
-        boolean hidesFailure = result.startsWith(HostResults.HALTED) && published.startsWith(HostResults.FAILED);
-        if (!result.equals(published) && !hidesFailure) {
-            published = result;
-            results.ifPresent(all -> all.publish(change, result));
+        boolean hidesFailure = result.isHalted() && published.filter(ChangeResult::isFailed).isPresent();
+        if (!published.equals(Optional.of(result)) && !hidesFailure) {
+            published = Optional.of(result);
+            results.ifPresent(all -> all.publish(change, result.text()));
         }
     }
 
-    /// Returns the result for [HostResults#publish].
-    private String change(KeyState next) throws IOException {
+    private ChangeResult change(KeyState next) throws IOException {
         output = "";
         try {
             return attempt(next);
         } catch (IOException | RumorException e) {
             target.restore();
             runForReturnedKeys();
-            return HostResults.FAILED + message(e);
+            return ChangeResult.failed(message(e));
         }
     }
 
-    private String attempt(KeyState next) throws IOException {
+    private ChangeResult attempt(KeyState next) throws IOException {
         boolean mustRepair = mustRepair(next);
         if (!target.prepare(next) && !target.isUncertain() && !mustRepair) {
             return success();
         }
-        Optional<String> reasonToHalt = published.equals(HostResults.OK) || isWithdrawal(next)
+        Optional<String> reasonToHalt = published.equals(Optional.of(ChangeResult.OK)) || isWithdrawal(next)
                 ? Optional.empty()
                 : results.flatMap(all -> all.reasonToHalt(next.id()));
         if (reasonToHalt.isEmpty()) {
@@ -241,7 +242,7 @@ final class ChangeApplier {
         }
         target.repair();
         runForReturnedKeys();
-        return HostResults.HALTED + reasonToHalt.get() + (allowsReverts ? applyReverts(next) : "");
+        return ChangeResult.halted(reasonToHalt.get() + (allowsReverts ? applyReverts(next) : ""));
     }
 
     /// A failed command may have stopped its program, so it runs again when the cause of the failure is taken back.
@@ -252,7 +253,7 @@ final class ChangeApplier {
                         || !reverts.among(past.failedKeys, next).isEmpty());
     }
 
-    private String apply(KeyState next, boolean mustRepair) throws IOException {
+    private ChangeResult apply(KeyState next, boolean mustRepair) throws IOException {
         SortedSet<String> changed = new TreeSet<>(target.write());
         if (mustRepair) {
             changed.addAll(past.failedKeys);
@@ -280,14 +281,14 @@ final class ChangeApplier {
         }
     }
 
-    private String recover(KeyState next, FailedException failure) throws IOException {
+    private ChangeResult recover(KeyState next, FailedException failure) throws IOException {
         output = failure.lastLines;
         target.restore();
         String outcome = applyReverts(next);
         if (outcome.isEmpty()) {
             runForReturnedKeys();
         }
-        return HostResults.FAILED + failure.getMessage() + outcome;
+        return ChangeResult.failed(failure.getMessage() + outcome);
     }
 
     private String applyReverts(KeyState next) throws IOException {
@@ -312,13 +313,9 @@ final class ChangeApplier {
         return e instanceof IOException io ? FileWrites.message(io) : e.getMessage();
     }
 
-    private String success() {
-        return HostResults.OK
-                + without(target.refusedKeys(), "key that is no valid path", "keys that are no valid path")
-                + without(target.blockedFiles(), "file that cannot be written", "files that cannot be written");
-    }
-
-    private static String without(int count, String one, String many) {
-        return count == 0 ? "" : ", without " + count + " " + (count == 1 ? one : many);
+    private ChangeResult success() {
+        return ChangeResult.OK
+                .without(target.refusedKeys(), "key that is no valid path", "keys that are no valid path")
+                .without(target.blockedFiles(), "file that cannot be written", "files that cannot be written");
     }
 }

@@ -24,14 +24,6 @@ final class HostResults implements AutoCloseable {
 
     static final String KEYS = "rumor-watch/";
 
-    static final String OK = "ok";
-
-    /// The reason follows.
-    static final String FAILED = "failed: ";
-
-    /// The change was not applied. The reason follows.
-    static final String HALTED = "halted: ";
-
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration WRITE_PAUSE = Duration.ofSeconds(5);
 
@@ -77,7 +69,7 @@ final class HostResults implements AutoCloseable {
         List<String> failed = call(RETRY_PAUSE, client -> {
             String own = resultPrefix + client.status().name();
             return client.list(resultPrefix).stream()
-                    .filter(result -> result.text().orElse("").startsWith(change + " " + FAILED))
+                    .filter(result -> result.text().orElse("").startsWith(change + " " + ChangeResult.Kind.FAILED.prefix))
                     .filter(result -> result.text().orElse("").endsWith(ending))
                     .map(KeyValue::key)
                     .filter(key -> !key.equals(own))
@@ -91,7 +83,7 @@ final class HostResults implements AutoCloseable {
 
     /// Repeats a failed write in the background, because a node with a faulty disk still delivers changes.
     ///
-    /// @param result [#OK], perhaps with details, or [#FAILED] or [#HALTED] with a reason
+    /// @param result see [ChangeResult#text]
     void publish(String change, String result) {
         String value = change + " " + result;
         if (unsaved.getAndUpdate(older -> older == null ? null : value) != null) {
