@@ -2,7 +2,7 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.shared.BackupContent;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
@@ -34,7 +34,7 @@ final class BackupText {
     }
 
     static String content(BackupSummary backup) {
-        return InputKey.count(backup.keys()) + ", "
+        return KeyWording.count(backup.keys()) + ", "
                 + count(backup.historyEntries(), "history entry", "history entries") + " and "
                 + count(backup.rollouts(), "rollout", "rollouts");
     }

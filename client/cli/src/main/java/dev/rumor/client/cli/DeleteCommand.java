@@ -19,6 +19,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.JsonFormat;
 import java.util.ArrayList;
@@ -139,13 +140,13 @@ public final class DeleteCommand implements Callable<Integer> {
         }
         UnsignedWrites.warnOfInput(client, keys, stdio);
         if (dryRun) {
-            stdio.printError("would delete " + InputKey.count(keys.size()));
+            stdio.printError("would delete " + KeyWording.count(keys.size()));
             return ExitCode.DONE.number();
         }
         Acknowledgement last = new KeyBatches(client::write, client.status().limits(), stdio, "deleted")
                 .write(keys, message.text(), wait)
                 .orElseThrow();
-        stdio.printError("deleted " + InputKey.count(keys.size()));
+        stdio.printError("deleted " + KeyWording.count(keys.size()));
         return Math.max(
                 report(last, wait),
                 handled().await(daemon, keys.stream().map(InputKey::key).toList()));

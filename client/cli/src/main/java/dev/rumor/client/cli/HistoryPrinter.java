@@ -8,8 +8,8 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Table;
-import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
@@ -40,7 +40,7 @@ final class HistoryPrinter {
             row("KEY", "TIME", "ID", "AUTHOR", "MESSAGE", "VALUE");
         }
         KeyValue value = entry.value();
-        String message = message(entry).isEmpty() ? "-" : InputKey.shorten(message(entry));
+        String message = message(entry).isEmpty() ? "-" : KeyWording.shorten(message(entry));
         row(value.key(), Timestamps.format(value.time()), value.id().toString(), author(entry), message, text(value));
         if (count % ListCommand.MAX_TABLE_ROWS == 0) {
             printRows();
@@ -92,6 +92,6 @@ final class HistoryPrinter {
             return HiddenValues.VALUE;
         }
         byte[] start = Arrays.copyOf(value.value(), Math.min(value.value().length, MAX_CELL_BYTES));
-        return InputKey.shorten(TerminalText.escape(start));
+        return KeyWording.shorten(TerminalText.escape(start));
     }
 }

@@ -16,6 +16,7 @@ import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.signing.InputSigner;
 import dev.rumor.client.cli.signing.SignOption;
 import dev.rumor.client.cli.signing.UnsignedWrites;
@@ -153,7 +154,7 @@ public final class ImportCommand implements Callable<Integer> {
             stdio.printError(summary);
         } else {
             stdio.printError(
-                    summary + ", skipped " + InputKey.count(skipped) + " that other nodes have set with --while-up");
+                    summary + ", skipped " + KeyWording.count(skipped) + " that other nodes have set with --while-up");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.formats.SkippedKeys;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.ManifestKey;
@@ -52,7 +53,7 @@ final class ImportPlan {
 
     /// The longest prefix of all keys of the input.
     String commonPrefix() {
-        return InputKey.commonPrefix(writes.keySet());
+        return KeyWording.commonPrefix(writes.keySet());
     }
 
     /// Writes the keys of open rollouts even if they are unchanged. Otherwise, a rollout could complete during or after
@@ -104,7 +105,7 @@ final class ImportPlan {
         int lost = pruned.size() + emptied;
         if (lost > existing / 2) {
             throw RumorException.failed("--prune would delete or empty " + Quantity.number(lost) + " of "
-                    + InputKey.count(existing) + ", which is more than half; nothing was written: check the input "
+                    + KeyWording.count(existing) + ", which is more than half; nothing was written: check the input "
                     + "with --dry-run, and add --force if it is right");
         }
     }
@@ -127,9 +128,9 @@ final class ImportPlan {
     String summary(String written, String deleted) {
         long keys = writtenKeys();
         return written + " "
-                + InputKey.count(keys)
+                + KeyWording.count(keys)
                 + (keys == writes.size() ? "" : " and the manifest")
-                + (pruned.isEmpty() ? "" : ", " + deleted + " " + InputKey.count(pruned.size()))
+                + (pruned.isEmpty() ? "" : ", " + deleted + " " + KeyWording.count(pruned.size()))
                 + (unchanged == 0 ? "" : ", " + Quantity.number(unchanged) + " unchanged");
     }
 

@@ -4,14 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.text.Quantity;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,22 +24,35 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KeyBatches {
 
+    /// A method of the client that writes one record.
+    interface WriteMethod {
+        Acknowledgement write(
+                List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait);
+    }
+
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_CHANGES = 1_000;
     private static final int CHANGE_OVERHEAD_BYTES = 32;
 
-    private final InputKey.WriteMethod method;
+    private final WriteMethod method;
     private final Stdio stdio;
     private final String action;
     private final long maxBytes;
     private int maxChanges = MAX_CHANGES;
 
     /// @param action a verb for messages, for example "deleted"
-    KeyBatches(InputKey.WriteMethod method, Status.Limits limits, Stdio stdio, String action) {
+    KeyBatches(WriteMethod method, Status.Limits limits, Stdio stdio, String action) {
         this.method = method;
         this.stdio = stdio;
         this.action = action;
         this.maxBytes = LineBroadcaster.batchBytes(limits, Math.min(MAX_BYTES, limits.maxPayload()));
+    }
+
+    /// Writes the keys in one record.
+    static Acknowledgement writeRecord(WriteMethod method, List<InputKey> keys, String message, Wait wait) {
+        Map<String, KeyAttributes> attributes = new HashMap<>();
+        keys.forEach(each -> attributes.put(each.key(), each.attributes()));
+        return method.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
     }
 
     /// After a failure, prints which changes are stored.
@@ -45,7 +63,7 @@ final class KeyBatches {
         Optional<Acknowledgement> last = Optional.empty();
         int start = 0;
         int end = 0;
-        try (Progress progress = new Progress(stdio, "of " + InputKey.count(changes.size()), action, false)) {
+        try (Progress progress = new Progress(stdio, "of " + KeyWording.count(changes.size()), action, false)) {
             while (start < changes.size()) {
                 end = endOfBatch(changes, start);
                 List<InputKey> batch = changes.subList(start, end);
@@ -59,10 +77,10 @@ final class KeyBatches {
             }
             return last;
         } catch (RumorException e) {
-            stdio.printError(action + " " + Quantity.number(start) + " of " + InputKey.count(changes.size())
+            stdio.printError(action + " " + Quantity.number(start) + " of " + KeyWording.count(changes.size())
                     + ", and stopped before " + changes.get(start).place());
             if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
-                stdio.printError("the result is unknown for the next " + InputKey.count(end - start) + ", up to "
+                stdio.printError("the result is unknown for the next " + KeyWording.count(end - start) + ", up to "
                         + changes.get(end - 1).place());
             }
             throw e;
@@ -88,7 +106,7 @@ final class KeyBatches {
     /// @return nothing if the batch was too large
     private Optional<Acknowledgement> tryWrite(List<InputKey> batch, String message, Wait wait) {
         try {
-            return Optional.of(InputKey.write(method, batch, message, wait));
+            return Optional.of(writeRecord(method, batch, message, wait));
         } catch (RumorException e) {
             if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;

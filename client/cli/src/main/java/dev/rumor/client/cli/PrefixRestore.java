@@ -14,6 +14,7 @@ import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.formats.SkippedKeys;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.shared.BackupContent;
@@ -118,13 +119,13 @@ final class PrefixRestore {
     }
 
     private boolean confirm(ImportPlan plan, BackupSummary backup) throws IOException {
-        return stdio.confirm("Change " + InputKey.count(plan.changes().size()) + " to the state of "
+        return stdio.confirm("Change " + KeyWording.count(plan.changes().size()) + " to the state of "
                 + BackupText.source(backup) + "?");
     }
 
     private void explainRest(ImportPlan plan) {
         if (plan.kept() > 0) {
-            stdio.printError("keeping " + InputKey.count(plan.kept()) + " that the backup lacks; --prune deletes "
+            stdio.printError("keeping " + KeyWording.count(plan.kept()) + " that the backup lacks; --prune deletes "
                     + (options.prune() ? "no key with a lifetime, now or in the backup" : "such keys"));
         }
         if (skipped > 0) {
@@ -133,12 +134,12 @@ final class PrefixRestore {
     }
 
     private String skippedText() {
-        return "skipping " + InputKey.count(skipped) + " with --while-up or an expired --ttl";
+        return "skipping " + KeyWording.count(skipped) + " with --while-up or an expired --ttl";
     }
 
     /// A cluster that is held at the version 0.2 refuses messages, and only the node knows whether it is. The default
     /// message must not prevent the restore.
-    private InputKey.WriteMethod writeMethod(RumorClient client) {
+    private KeyBatches.WriteMethod writeMethod(RumorClient client) {
         return (changes, attributes, message, wait) -> {
             try {
                 return client.restore(changes, attributes, message, wait);

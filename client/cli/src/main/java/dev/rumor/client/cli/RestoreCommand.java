@@ -10,7 +10,7 @@ import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.shared.BackupContent;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
@@ -185,7 +185,7 @@ public final class RestoreCommand implements Callable<Integer> {
         stdio.printError((dryRun ? "would restore " : "restored ") + BackupText.content(backup) + " of "
                 + BackupText.source(backup));
         if (restored.whileUpValues() > 0) {
-            stdio.printError("left out " + InputKey.count(restored.whileUpValues())
+            stdio.printError("left out " + KeyWording.count(restored.whileUpValues())
                     + " that old members had set with --while-up");
         }
         for (String id : restored.abortedRollouts()) {

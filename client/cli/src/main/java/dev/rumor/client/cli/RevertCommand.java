@@ -23,8 +23,8 @@ import dev.rumor.client.cli.common.Progress;
 import dev.rumor.client.cli.common.ReconnectingClient;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.WaitOptions;
-import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.HistoryJson;
 import dev.rumor.client.shared.RevertTarget;
@@ -212,7 +212,7 @@ final class RevertCommand implements Callable<Integer> {
             String time = Timestamps.format(revert.time().orElseThrow());
             stdio.printError("if it is interrupted, repeat it with --to " + time);
         }
-        try (Progress progress = new Progress(stdio, "of " + InputKey.count(plan.changes()), "reverted", false)) {
+        try (Progress progress = new Progress(stdio, "of " + KeyWording.count(plan.changes()), "reverted", false)) {
             return client.revert(revert.plan(plan.id()), skipUnknown, message.text(), wait, step -> {
                 if (step.isWritten()) {
                     progress.advance(step.keys(), step.bytes());
@@ -250,7 +250,7 @@ final class RevertCommand implements Callable<Integer> {
         RevertPlan plan = report.plan();
         String time =
                 revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
-        String deleted = plan.deletions() == 0 ? "" : "; this deletes " + InputKey.count(plan.deletions());
+        String deleted = plan.deletions() == 0 ? "" : "; this deletes " + KeyWording.count(plan.deletions());
         String restored = revert.isPrefix() || plan.steps().isEmpty()
                 ? ""
                 : plan.steps()
@@ -259,13 +259,13 @@ final class RevertCommand implements Callable<Integer> {
                         .map(id -> "; this restores the write " + id)
                         .orElse("");
         int count = report.skipped().count();
-        String skipped = count == 0 ? "" : "; skipped " + InputKey.count(count);
+        String skipped = count == 0 ? "" : "; skipped " + KeyWording.count(count);
         stdio.printError(
                 plan.changes() == 0
                         ? "nothing to revert" + time
                                 + (report.skipped().isEmpty() ? ": no value differs" : ": no known value differs")
                                 + skipped
-                        : action + InputKey.count(plan.changes()) + time + restored + deleted + skipped);
+                        : action + KeyWording.count(plan.changes()) + time + restored + deleted + skipped);
     }
 
     private void print(RevertReport planned, RumorClient client) {

@@ -127,7 +127,7 @@ public final class SetCommand implements Callable<Integer> {
             RumorClient client = daemon.current();
             Acknowledgement result = batch == null
                     ? client.write(single, message.text(), wait)
-                    : InputKey.write(client::write, lines, message.text(), wait);
+                    : KeyBatches.writeRecord(client::write, lines, message.text(), wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
             List<KeyChange> changes = batch == null

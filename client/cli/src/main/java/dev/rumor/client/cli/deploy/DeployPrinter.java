@@ -6,8 +6,8 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
-import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
@@ -28,7 +28,7 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSi
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {
-            line("no changes: " + InputKey.count(unchanged(result)) + " unchanged");
+            line("no changes: " + KeyWording.count(unchanged(result)) + " unchanged");
         } else {
             printChanges(result);
             printHosts(result.rollout().get());
@@ -45,7 +45,7 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSi
                 .filter(change -> change.value() == null)
                 .count();
         line((result.isDryRun() ? "would deploy " : "deploying ")
-                + InputKey.count(result.changes().size() - manifests(result))
+                + KeyWording.count(result.changes().size() - manifests(result))
                 + (deleted == 0 ? "" : " (" + Quantity.number(deleted) + " to delete)")
                 + (manifests(result) == 0 ? "" : " and the manifest")
                 + (unchanged(result) == 0 ? "" : ", " + Quantity.number(unchanged(result)) + " unchanged"));

@@ -7,7 +7,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
-import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.shared.ReaderText;
 import dev.rumor.client.text.HiddenValues;
 import java.time.Duration;
@@ -43,7 +43,7 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
         }
         if (end.status().state() == RolloutStatus.State.COMPLETED) {
             throw RumorException.failed(
-                    "rollout " + end.id() + " completed without a test of " + InputKey.count(end.untestedKeys()) + " ("
+                    "rollout " + end.id() + " completed without a test of " + KeyWording.count(end.untestedKeys()) + " ("
                             + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
                             + end.id() + "' reverts it");
         }
@@ -84,7 +84,7 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
     }
 
     private void explainFailure(RolloutReport end) {
-        String keys = InputKey.commonPrefix(end.coverage().keySet());
+        String keys = KeyWording.commonPrefix(end.coverage().keySet());
         boolean isPrefix = end.coverage().size() > 1;
         if (!hidden.hidesAny()) {
             printOutput(end, keys, isPrefix);

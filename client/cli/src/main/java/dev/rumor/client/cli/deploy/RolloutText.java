@@ -4,7 +4,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
-import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.ShortList;
 import java.util.Comparator;
@@ -127,7 +127,7 @@ final class RolloutText {
                 .sorted(Comparator.comparing(ManifestKey::matches))
                 .limit(limit)
                 .toList();
-        return shown.isEmpty() ? InputKey.count(count) : ShortList.GROUPED.of(shown, count);
+        return shown.isEmpty() ? KeyWording.count(count) : ShortList.GROUPED.of(shown, count);
     }
 
     static String names(List<RolloutStatus.Host> hosts) {

@@ -16,7 +16,7 @@ import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.cli.common.WaitOptions;
-import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.cli.formats.ValueArgument;
 import dev.rumor.client.json.JsonFormat;
 import dev.rumor.client.json.SchemaJson;
@@ -130,14 +130,14 @@ public final class SchemaCommands {
 
     private List<String> describe(SchemaReport report) {
         List<String> lines = new ArrayList<>();
-        lines.add("set the rule for " + pattern + "; checked " + InputKey.count(report.checked()) + ", "
+        lines.add("set the rule for " + pattern + "; checked " + KeyWording.count(report.checked()) + ", "
                 + Quantity.number(report.invalid()) + " invalid");
         report.violations().forEach(each -> lines.add("  " + each.key() + ": " + each.problem()));
         if (report.invalid() > report.violations().size()) {
             lines.add(" " + ShortList.GROUPED.more(report.invalid() - report.violations().size()));
         }
         if (report.unchecked() > 0) {
-            lines.add("not checked within the time limit: " + InputKey.count(report.unchecked()));
+            lines.add("not checked within the time limit: " + KeyWording.count(report.unchecked()));
         }
         return lines;
     }

@@ -40,7 +40,7 @@ public final class DirectoryKeys {
         DirectoryKeys reader = new DirectoryKeys(directory.toRealPath(), skipped);
         reader.addDirectory(reader.root, "");
         if (!reader.hidden.isEmpty()) {
-            notes.accept("skipped hidden files: " + InputKey.shorten(String.join(", ", reader.hidden)));
+            notes.accept("skipped hidden files: " + KeyWording.shorten(String.join(", ", reader.hidden)));
         }
         for (String prefix : reader.missingSubmodules) {
             skipped.addPrefix(prefix);

@@ -29,14 +29,14 @@ public sealed interface DocumentNode {
     record Mapping(int line, Map<String, DocumentNode> fields) implements DocumentNode {
         void add(String name, DocumentNode value) {
             if (fields.put(name, value) != null) {
-                throw InputKey.error(value.line(), "the name '" + InputKey.shorten(name) + "' occurs twice");
+                throw InputError.at(value.line(), "the name '" + KeyWording.shorten(name) + "' occurs twice");
             }
         }
     }
 
     static void checkDepth(int depth, int line) {
         if (depth > MAX_DEPTH) {
-            throw InputKey.error(line, "the input exceeds the limit of " + MAX_DEPTH + " levels of nesting");
+            throw InputError.at(line, "the input exceeds the limit of " + MAX_DEPTH + " levels of nesting");
         }
     }
 }

@@ -55,12 +55,12 @@ final class DotEnv {
     private InputKey assignment() {
         int firstLine = line;
         if (!consume(NAME)) {
-            throw InputKey.error(line, "expected NAME=value");
+            throw InputError.at(line, "expected NAME=value");
         }
         String name = matcher.group(1);
         String value = dialect.is(Rule.QUOTES, "strip") && consume(QUOTE) ? quoted() : unquoted();
         if (!consume(LINE_END)) {
-            throw InputKey.error(line, "unexpected text after the closing quote of " + name);
+            throw InputError.at(line, "unexpected text after the closing quote of " + name);
         }
         return InputKey.set(name, value, firstLine);
     }
@@ -78,7 +78,7 @@ final class DotEnv {
         dialect.dependsOn(Rule.QUOTES, line);
         int end = values.closingQuote(text, position - 1);
         if (end < 0) {
-            throw InputKey.error(line, "the closing quote is missing");
+            throw InputError.at(line, "the closing quote is missing");
         }
         String raw = text.substring(position, end);
         String value = text.charAt(end) == '"' ? interpret(raw, true, 0) : raw;
@@ -120,7 +120,7 @@ final class DotEnv {
         int end = raw.charAt(start) == '{' ? KeyReferences.closingBrace(raw, start) : -1;
         Matcher parts = IN_BRACES.matcher(end < 0 ? "" : raw.substring(start + 1, end));
         if (!parts.matches()) {
-            throw InputKey.error(
+            throw InputError.at(
                     line,
                     "a reference must have a form such as $NAME, ${NAME} or ${NAME:-default};"
                             + " text needs single quotes");
@@ -139,7 +139,7 @@ final class DotEnv {
     /// The error omits the name, which can be a part of a password.
     private String required(@Nullable InputKey key) {
         if (key == null) {
-            throw InputKey.error(
+            throw InputError.at(
                     line,
                     "a reference has no value in an earlier line: define it, write"
                             + " ${NAME:-default}, or use single quotes");

@@ -66,10 +66,10 @@ final class IniFile {
         if (flag.matches()) {
             return InputKey.set(prefix + flag.group(1), "", firstLine);
         } else if (!entry.matches()) {
-            throw InputKey.error(line, "expected [section] or name = value");
+            throw InputError.at(line, "expected [section] or name = value");
         }
         if (entry.group(1).contains("\u00a0") || entry.group(2).stripLeading().startsWith("\u00a0")) {
-            throw InputKey.error(line, "a no-break space (U+00A0) would be stored as text: use a space, or quotes");
+            throw InputError.at(line, "a no-break space (U+00A0) would be stored as text: use a space, or quotes");
         }
         StringBuilder value = new StringBuilder(value(entry.group(2)));
         boolean isBlock = value.isEmpty();

@@ -2,17 +2,11 @@ package dev.rumor.client.cli.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +24,6 @@ public record InputKey(
         long readNanos) {
 
     private static final int MAX_KEY_BYTES = 512;
-    private static final int MAX_SHOWN_CHARACTERS = 200;
 
     public static InputKey set(String key, byte[] value, int line) {
         return new InputKey(KeyChange.set(key, value), KeyAttributes.NONE, line, null, 0);
@@ -38,37 +31,13 @@ public record InputKey(
 
     static InputKey set(String key, String text, int line) {
         if (!isUnicode(text)) {
-            throw error(line, "the value of '" + shorten(key) + "' is not valid Unicode");
+            throw InputError.at(line, "the value of '" + KeyWording.shorten(key) + "' is not valid Unicode");
         }
         return set(key, text.getBytes(UTF_8), line);
     }
 
     public static InputKey delete(String key) {
         return new InputKey(KeyChange.delete(key), KeyAttributes.NONE, 0, null, 0);
-    }
-
-    static RumorException error(int line, String problem) {
-        return RumorException.failed(line > 0 ? "line " + line + ": " + problem : problem);
-    }
-
-    public static String count(long keys) {
-        return Quantity.number(keys) + (keys == 1 ? " key" : " keys");
-    }
-
-    public static String commonPrefix(Collection<String> keys) {
-        String prefix = keys.stream().findFirst().orElse("");
-        for (String key : keys) {
-            while (!key.startsWith(prefix)) {
-                prefix = prefix.substring(0, prefix.offsetByCodePoints(prefix.length(), -1));
-            }
-        }
-        return prefix;
-    }
-
-    public static String shorten(String text) {
-        return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARACTERS
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARACTERS)) + "...";
     }
 
     /// Most texts are, and this test is much faster than those that it saves.
@@ -120,21 +89,8 @@ public record InputKey(
         }
     }
 
-    /// A method of the client that writes one record.
-    public interface WriteMethod {
-        Acknowledgement write(
-                List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait);
-    }
-
-    /// Writes the keys in one record.
-    public static Acknowledgement write(WriteMethod method, List<InputKey> keys, String message, Wait wait) {
-        Map<String, KeyAttributes> attributes = new HashMap<>();
-        keys.forEach(each -> attributes.put(each.key(), each.attributes()));
-        return method.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
-    }
-
     /// A long import must not extend a lifetime. At least a millisecond remains, because zero means "no limit".
-    KeyChange withRemainingLifetime() {
+    public KeyChange withRemainingLifetime() {
         long millis = change.ttl().minusNanos(System.nanoTime() - readNanos).toMillis();
         return change.ttl().isZero() ? change : change.ttl(Duration.ofMillis(Math.max(1, millis)));
     }
@@ -158,6 +114,6 @@ public record InputKey(
     }
 
     public RumorException invalid(String problem) {
-        return error(line, "the key '" + shorten(key()) + "' " + problem);
+        return InputError.at(line, "the key '" + KeyWording.shorten(key()) + "' " + problem);
     }
 }

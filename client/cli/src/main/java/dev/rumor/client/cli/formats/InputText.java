@@ -41,7 +41,7 @@ final class InputText {
         } else if (new String(head, UTF_8).startsWith("\uFEFF")) {
             actual = UTF_8;
         } else if (encoding.equals(UTF_8) && length == MARK_BYTES && (head[0] == 0 || head[1] == 0)) {
-            throw InputKey.error(
+            throw InputError.at(
                     1,
                     "the text has zero bytes: save it as UTF-8, or import it with an option"
                             + " such as --encoding UTF-16LE");
@@ -70,7 +70,7 @@ final class InputText {
             long line = (new String(bytes.array(), 0, bytes.position(), encoding) + "?")
                     .lines()
                     .count();
-            throw InputKey.error(
+            throw InputError.at(
                     (int) line,
                     "the text is not valid " + encoding + ": name its encoding, as in --encoding ISO-8859-1");
         }

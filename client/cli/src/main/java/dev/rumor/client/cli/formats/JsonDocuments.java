@@ -35,9 +35,9 @@ public final class JsonDocuments {
                     documents.add(read(json, 0));
                 }
             } catch (StreamConstraintsException e) {
-                throw InputKey.error(json.currentLocation().getLineNr(), KeyLine.exceededLimit());
+                throw InputError.at(json.currentLocation().getLineNr(), KeyLine.exceededLimit());
             } catch (JacksonException e) {
-                throw InputKey.error(
+                throw InputError.at(
                         e.getLocation().getLineNr(),
                         e.getOriginalMessage().contains("end-of-input")
                                 ? "the JSON is incomplete"

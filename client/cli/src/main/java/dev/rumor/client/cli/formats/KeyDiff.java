@@ -58,7 +58,7 @@ public record KeyDiff(Output out, boolean json, HiddenValues hidden) {
     }
 
     private String beginning(String key, byte[] value) {
-        return hidden.hides(key) ? HiddenValues.VALUE : InputKey.shorten(TerminalText.escape(value));
+        return hidden.hides(key) ? HiddenValues.VALUE : KeyWording.shorten(TerminalText.escape(value));
     }
 
     private static String text(byte[] value) {

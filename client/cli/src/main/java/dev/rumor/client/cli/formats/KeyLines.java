@@ -56,7 +56,7 @@ public final class KeyLines {
                 parse(bytes.getBytes(StandardCharsets.ISO_8859_1), line, expired)
                         .ifPresent(keys::add);
             } catch (IllegalArgumentException invalid) {
-                throw InputKey.error(line, invalid.getMessage());
+                throw InputError.at(line, invalid.getMessage());
             }
         }
         return keys;

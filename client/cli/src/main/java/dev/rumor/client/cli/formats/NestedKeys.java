@@ -23,10 +23,10 @@ final class NestedKeys {
             return List.of();
         }
         if (documents.size() > 1) {
-            throw InputKey.error(documents.get(1).line(), "a second document begins: import each one separately");
+            throw InputError.at(documents.get(1).line(), "a second document begins: import each one separately");
         }
         if (!(documents.get(0) instanceof DocumentNode.Mapping root)) {
-            throw InputKey.error(
+            throw InputError.at(
                     documents.get(0).line(),
                     "the document must consist of names and values; for an array of keys, use --format consul if "
                             + "the values are Base64, and otherwise convert it with jq -c '.[]'");

@@ -41,7 +41,7 @@ final class Profiles {
         if (!dialect.profiles().isEmpty()) {
             return select(documents, InputKey::dottedKey, dialect);
         } else if (documents.size() > 1) {
-            throw InputKey.error(
+            throw InputError.at(
                     nodes.get(1).line(),
                     "a second document begins: import each one separately, or " + advice(documents));
         }
@@ -60,7 +60,7 @@ final class Profiles {
     }
 
     private static String advice(List<List<InputKey>> documents) {
-        return "choose with --profile " + InputKey.shorten(String.join("|", names(documents)));
+        return "choose with --profile " + KeyWording.shorten(String.join("|", names(documents)));
     }
 
     private static Set<String> names(List<List<InputKey>> documents) {

@@ -103,7 +103,7 @@ final class PropertyFile {
         try {
             properties.load(new StringReader(text + "\n"));
         } catch (IllegalArgumentException malformed) {
-            throw InputKey.error(line, "\\u needs four hexadecimal digits in properties: write a backslash as \\\\");
+            throw InputError.at(line, "\\u needs four hexadecimal digits in properties: write a backslash as \\\\");
         }
         return properties.stringPropertyNames().stream()
                 .map(name -> InputKey.set(name, properties.getProperty(name, ""), line));

@@ -15,7 +15,7 @@ final class ReferenceBudget {
     String spend(String value, int line) {
         characters += value.length();
         if (characters > MAX_CHARACTERS) {
-            throw InputKey.error(line, "the references expand to more than " + Quantity.bytes(MAX_CHARACTERS));
+            throw InputError.at(line, "the references expand to more than " + Quantity.bytes(MAX_CHARACTERS));
         }
         return value;
     }

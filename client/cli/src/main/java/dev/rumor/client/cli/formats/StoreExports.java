@@ -33,7 +33,7 @@ final class StoreExports {
             scopes.add(text(entry, "partition").orElse("") + "/"
                     + text(entry, "namespace").orElse(""));
             if (scopes.size() > 1) {
-                throw InputKey.error(entry.line(), "a second namespace begins: import each one with its own --prefix");
+                throw InputError.at(entry.line(), "a second namespace begins: import each one with its own --prefix");
             }
             byte[] value = base64(entry, "value");
             if (key.endsWith("/") && value.length == 0 && !isSet(entry, "flags")) {
@@ -45,7 +45,7 @@ final class StoreExports {
             }
         }
         if (folders > 0) {
-            notes.accept("skipped " + InputKey.count(folders) + " that Consul uses for folders");
+            notes.accept("skipped " + KeyWording.count(folders) + " that Consul uses for folders");
         }
         return keys;
     }
@@ -58,9 +58,9 @@ final class StoreExports {
             for (DocumentNode entry : etcdEntries(document)) {
                 byte[] name = base64(entry, "key");
                 String key = Utf8.decode(name)
-                        .orElseThrow(() -> InputKey.error(
+                        .orElseThrow(() -> InputError.at(
                                 entry.line(),
-                                "the key '" + InputKey.shorten(TerminalText.escape(name)) + "' is not valid UTF-8"));
+                                "the key '" + KeyWording.shorten(TerminalText.escape(name)) + "' is not valid UTF-8"));
                 keys.add(InputKey.set(key, base64(entry, "value"), entry.line()));
                 leased += isSet(entry, "lease") ? 1 : 0;
             }
@@ -69,7 +69,7 @@ final class StoreExports {
             notes.accept("all values are empty; if this is wrong, repeat etcdctl without --keys-only");
         }
         if (leased > 0) {
-            notes.accept("the leases of " + InputKey.count(leased) + " are not imported, so the values do not expire");
+            notes.accept("the leases of " + KeyWording.count(leased) + " are not imported, so the values do not expire");
         }
         return keys;
     }
@@ -91,7 +91,7 @@ final class StoreExports {
     /// The HTTP API of Consul capitalises the names.
     private static Optional<DocumentNode> field(DocumentNode node, String name) {
         if (!(node instanceof DocumentNode.Mapping object)) {
-            throw InputKey.error(node.line(), "a JSON object is missing");
+            throw InputError.at(node.line(), "a JSON object is missing");
         }
         return object.fields().entrySet().stream()
                 .filter(each -> each.getKey().equalsIgnoreCase(name))
@@ -105,7 +105,7 @@ final class StoreExports {
             return Optional.empty();
         }
         if (!(field.get() instanceof DocumentNode.Scalar scalar)) {
-            throw InputKey.error(object.line(), "'" + name + "' must be a string");
+            throw InputError.at(object.line(), "'" + name + "' must be a string");
         }
         return scalar.isNull() ? Optional.empty() : Optional.of(scalar.text());
     }
@@ -118,12 +118,12 @@ final class StoreExports {
     private static byte[] base64(DocumentNode object, String name) {
         String text = text(object, name).orElse("");
         if (text.length() % 4 != 0 || !text.matches("[A-Za-z0-9+/]*+={0,2}")) {
-            throw InputKey.error(object.line(), "'" + name + "' is not valid Base64");
+            throw InputError.at(object.line(), "'" + name + "' is not valid Base64");
         }
         return Base64.getDecoder().decode(text);
     }
 
     private static RumorException missing(DocumentNode object, String name) {
-        return InputKey.error(object.line(), "'" + name + "' is missing");
+        return InputError.at(object.line(), "'" + name + "' is missing");
     }
 }

@@ -36,7 +36,7 @@ public final class TomlSettings {
                 .replace("\r\n", "\n")
                 .replace('\r', '\n');
         if (Utf8.decode(content).isEmpty()) {
-            throw InputKey.error(lineAt(text.indexOf('\uFFFD')), "the text is not valid UTF-8");
+            throw InputError.at(lineAt(text.indexOf('\uFFFD')), "the text is not valid UTF-8");
         }
         fields = TomlDocuments.parse(text).get(0) instanceof DocumentNode.Mapping all ? all.fields() : Map.of();
     }
@@ -107,7 +107,7 @@ public final class TomlSettings {
             int header = header(name, key);
             if (!(node instanceof DocumentNode.Mapping mapping)
                     || mapping.fields().values().stream().anyMatch(DocumentNode.Mapping.class::isInstance)) {
-                throw header == 0 ? error(name, form) : InputKey.error(lineAt(header), name + ": " + form);
+                throw header == 0 ? error(name, form) : InputError.at(lineAt(header), name + ": " + form);
             }
             TomlSettings table = new TomlSettings(text, mapping.fields(), header);
             for (String each : mapping.fields().keySet()) {
@@ -154,7 +154,7 @@ public final class TomlSettings {
     }
 
     public RumorException error(String name, String problem) {
-        return InputKey.error(line(name), InputKey.shorten(name) + ": " + problem);
+        return InputError.at(line(name), KeyWording.shorten(name) + ": " + problem);
     }
 
     /// The library keeps no positions, but each name begins a line. For an absent name, returns the line of the

@@ -64,7 +64,7 @@ public final class YamlDocuments {
         try {
             return new YamlDocuments(text).documents();
         } catch (MarkedYamlEngineException e) {
-            throw InputKey.error(line(e.getProblemMark()), "invalid YAML: " + e.getProblem());
+            throw InputError.at(line(e.getProblemMark()), "invalid YAML: " + e.getProblem());
         } catch (YamlEngineException | IllegalArgumentException e) {
             throw RumorException.failed("invalid YAML: " + e.getMessage());
         }
@@ -110,12 +110,12 @@ public final class YamlDocuments {
     private DocumentNode resolve(String alias, int line) {
         Anchored anchored = anchors.get(alias);
         if (anchored == null) {
-            throw InputKey.error(line, "the alias *" + alias + " has no complete anchor before it; text needs quotes");
+            throw InputError.at(line, "the alias *" + alias + " has no complete anchor before it; text needs quotes");
         }
         bytes += anchored.bytes();
         aliasBytes += anchored.bytes();
         if (aliasBytes > MAX_ALIAS_BYTES) {
-            throw InputKey.error(line, "the aliases expand to more than " + Quantity.bytes(MAX_ALIAS_BYTES));
+            throw InputError.at(line, "the aliases expand to more than " + Quantity.bytes(MAX_ALIAS_BYTES));
         }
         return anchored.node();
     }
@@ -123,7 +123,7 @@ public final class YamlDocuments {
     private static void checkTag(Optional<String> tag, int line) {
         String name = tag.orElse("!!str").replace(STANDARD_TAG, "!!");
         if (!TAGS.contains(name)) {
-            throw InputKey.error(line, "the tag " + name + " is not supported; text needs quotes");
+            throw InputError.at(line, "the tag " + name + " is not supported; text needs quotes");
         }
     }
 
@@ -131,7 +131,7 @@ public final class YamlDocuments {
         checkTag(event.getTag(), line);
         String text = event.getValue();
         if (event.isPlain() && MISPLACED_SPACE.matcher(text).lookingAt()) {
-            throw InputKey.error(line, "YAML reads a no-break space (U+00A0) as text: use a space, or quotes");
+            throw InputError.at(line, "YAML reads a no-break space (U+00A0) as text: use a space, or quotes");
         }
         bytes += text.length();
         boolean isPlain = event.isPlain() && !event.getTag().equals(Optional.of(STANDARD_TAG + "str"));
@@ -154,7 +154,7 @@ public final class YamlDocuments {
         List<DocumentNode> merged = new ArrayList<>();
         for (Event next = events.next(); next.getEventId() != Event.ID.MappingEnd; next = events.next()) {
             if (!(read(next, depth + 1) instanceof DocumentNode.Scalar name)) {
-                throw InputKey.error(line(next.getStartMark()), "a name must be text; {{ and [ need quotes");
+                throw InputError.at(line(next.getStartMark()), "a name must be text; {{ and [ need quotes");
             }
             DocumentNode value = read(events.next(), depth + 1);
             if (next instanceof ScalarEvent written
@@ -167,7 +167,7 @@ public final class YamlDocuments {
         }
         for (DocumentNode each : merged) {
             if (!(each instanceof DocumentNode.Mapping defaults)) {
-                throw InputKey.error(each.line(), "<< needs a mapping or a list of mappings");
+                throw InputError.at(each.line(), "<< needs a mapping or a list of mappings");
             }
             defaults.fields().forEach(mapping.fields()::putIfAbsent);
         }

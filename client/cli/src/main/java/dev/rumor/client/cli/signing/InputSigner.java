@@ -6,6 +6,7 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.SigningKey;
 import dev.rumor.client.shared.Manifest;
@@ -111,7 +112,7 @@ public final class InputSigner {
 
     private static void checkSize(byte[] manifest, int keys, long limit) {
         if (manifest.length > limit) {
-            throw RumorException.failed("the manifest of " + InputKey.count(keys) + " has "
+            throw RumorException.failed("the manifest of " + KeyWording.count(keys) + " has "
                     + Quantity.number(manifest.length) + " bytes, and the limit is " + Quantity.number(limit)
                     + " (--max-payload): sign longer prefixes one at a time");
         }
