@@ -199,10 +199,6 @@ public final class Run {
             this(records, ClusterVersion.V0_2);
         }
 
-        public Draft withFreesSpace(boolean frees) {
-            return new Draft(records, clusterVersion, frees, isInternal);
-        }
-
         public int count() {
             return records.size();
         }
