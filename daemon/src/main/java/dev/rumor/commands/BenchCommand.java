@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
             "'security' runs 'paced', 'flood' and 'catch-up' on nodes with and without a secret. "
                     + "'idle-security' does the same for 'idle'. These two are not part of 'all'.",
             "",
-            "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
+            "Rumor and the program that it is compared with run alternately. Run nothing else at the same time.",
             ""
         })
 final class BenchCommand implements Callable<Integer> {

@@ -121,8 +121,8 @@ final class DataCommand implements Runnable {
             description = {
                 "Let release 0.3 or 0.2 open a data directory after a crash.",
                 "",
-                "A clean stop does this by itself, and later releases do not need it. The command refuses (exit code 1) "
-                        + "from the cluster version 0.7.",
+                "A clean stop does this by itself, and later releases do not need it. The command refuses "
+                        + "(exit code 1) from the cluster version 0.7.",
                 "",
                 FINDS_DIRECTORY,
                 "",

@@ -27,7 +27,7 @@ final class ZoneOptions {
     static final SettingGroup GROUP = new SettingGroup("Zones");
 
     private static final Setting<Integer> ZONES = GROUP.add(
-            Setting.number("zones", 2, 100, "Number of zones. The nodes get the zones z1, z2 and so on in turn."));
+            Setting.number("zones", 2, 100, "Number of zones. The nodes get the zones z1, z2 and so on in a cycle."));
 
     private static final Setting<List<ZoneDelay>> DELAYS = GROUP.add(Setting.of(
                     "zone-delay",

@@ -30,7 +30,7 @@ final class HandlerOptions {
     private final OptionSpec origins = CommandBuilder.repeatable(
             "--origin",
             "KEY|NAME",
-            "Skip the records of other members. 'rumor members NAME' prints a key. A * at the end matches "
+            "Skip the records of other senders. 'rumor members NAME' prints a key. A * at the end matches "
                     + "any rest of a name. With a secret, any host can take a name.");
 
     CommandBuilder addTo(CommandBuilder builder) {

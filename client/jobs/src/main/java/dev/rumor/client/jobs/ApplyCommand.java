@@ -46,7 +46,8 @@ public final class ApplyCommand implements Callable<Integer> {
         "",
         "Each key becomes a file, later sources override earlier ones, and *.peb are templates. If a command fails, "
                 + "the previous files return, and a deployment stops. A changed job takes effect by itself. "
-                + "docs/guides/apply.md adds confirm, signatures and secrets.",
+                + "docs/guides/apply.md adds confirm, and docs/guides/signing.md adds signatures and encrypted "
+                + "files.",
         ""
     };
 
@@ -85,7 +86,8 @@ public final class ApplyCommand implements Callable<Integer> {
                 .flag("--dry-run", "Print the differences. Write nothing, and run no command.", on -> dryRun = on)
                 .flag(
                         "--withhold-secrets",
-                        "With --dry-run: decrypt nothing, so that an unreviewed template cannot reveal a secret.",
+                        "With --dry-run: decrypt nothing, so that an unreviewed template cannot reveal an "
+ + "encrypted value.",
                         on -> withholdsSecrets = on)
                 .option(with)
                 .option(

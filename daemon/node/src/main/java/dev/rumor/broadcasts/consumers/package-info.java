@@ -1,5 +1,5 @@
-/// Readers with a name, which their node remembers; see `docs/guides/handled.md`. Each name has a system entry, so all
-/// members know that it exists. The positions and results are in local files, and other members ask for them.
+/// Readers with a name, which their node remembers; see `docs/reference/consumers.md`. Each name has a system entry, so
+/// all members know that it exists. The positions and results are in local files, and other members ask for them.
 ///
 /// Consumers and jobs share these classes:
 ///
