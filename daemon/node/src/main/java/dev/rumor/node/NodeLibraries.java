@@ -40,7 +40,9 @@ final class NodeLibraries {
     }
 
     private static void warnIfFails(Config config, String consequence, Runnable check) {
-        Library.findProblem(check).ifPresent(problem -> LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, problem));
+        Library.findProblem(check)
+                .ifPresent(problem ->
+                        LoggerFactory.getLogger("rumor." + config.name()).warn("{}: {}", consequence, problem));
     }
 
     private static void checkSqlite() {

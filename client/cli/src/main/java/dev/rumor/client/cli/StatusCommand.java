@@ -230,7 +230,7 @@ public final class StatusCommand implements Callable<Integer> {
                         + (each.getValue().isNegative() ? " behind" : " ahead"))
                 .toList();
         if (!clocks.isEmpty()) {
-            table.row("clocks", ShortList.GROUPED.of(clocks.subList(0, Math.min(MAX_NAMED, clocks.size())), clocks.size()));
+            table.row("clocks", ShortList.GROUPED.first(MAX_NAMED, clocks));
         }
     }
 

@@ -87,7 +87,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 .flag(
                         "--withhold-secrets",
                         "With --dry-run: decrypt nothing, so that an unreviewed template cannot reveal an "
- + "encrypted value.",
+                                + "encrypted value.",
                         on -> withholdsSecrets = on)
                 .option(with)
                 .option(

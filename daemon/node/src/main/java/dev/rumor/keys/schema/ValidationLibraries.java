@@ -12,7 +12,9 @@ final class ValidationLibraries {
 
     /// The node starts in any case, because the application may use no rules.
     static void warnIfTooOld() {
-        Library.findProblem(ValidationLibraries::check).ifPresent(problem -> LoggerFactory.getLogger(ValidationLibraries.class).warn("rules for values can fail: {}", problem));
+        Library.findProblem(ValidationLibraries::check)
+                .ifPresent(problem -> LoggerFactory.getLogger(ValidationLibraries.class)
+                        .warn("rules for values can fail: {}", problem));
     }
 
     /// @throws IllegalStateException if a library is too old
@@ -35,6 +37,8 @@ final class ValidationLibraries {
 
     /// An old library is the likely cause of a failure, and the user can replace it.
     static String explain(Throwable failure) {
-        return Library.findProblem(ValidationLibraries::check).map(problem -> problem + " (" + failure + ")").orElseGet(failure::toString);
+        return Library.findProblem(ValidationLibraries::check)
+                .map(problem -> problem + " (" + failure + ")")
+                .orElseGet(failure::toString);
     }
 }

@@ -19,7 +19,9 @@ public final class CLibrary {
     /// @param parameters the names of constants in `ValueLayout`
     static MethodHandle function(String name, String... parameters) throws ReflectiveOperationException {
         Object layouts = layouts(parameters);
-        Object signature = type("FunctionDescriptor").getMethod("ofVoid", layouts.getClass()).invoke(null, layouts);
+        Object signature = type("FunctionDescriptor")
+                .getMethod("ofVoid", layouts.getClass())
+                .invoke(null, layouts);
         return link(name, signature, Array.newInstance(type("Linker$Option"), 0));
     }
 
@@ -45,7 +47,8 @@ public final class CLibrary {
 
     static Object address(String function) throws ReflectiveOperationException {
         Object library = type("Linker").getMethod("defaultLookup").invoke(linker());
-        Optional<?> found = (Optional<?>) type("SymbolLookup").getMethod("find", String.class).invoke(library, function);
+        Optional<?> found = (Optional<?>)
+                type("SymbolLookup").getMethod("find", String.class).invoke(library, function);
         return found.orElseThrow(() -> new NoSuchMethodException(function));
     }
 
@@ -61,7 +64,8 @@ public final class CLibrary {
         return layouts;
     }
 
-    private static MethodHandle link(String name, Object signature, Object options) throws ReflectiveOperationException {
+    private static MethodHandle link(String name, Object signature, Object options)
+            throws ReflectiveOperationException {
         return (MethodHandle) type("Linker")
                 .getMethod("downcallHandle", type("MemorySegment"), type("FunctionDescriptor"), options.getClass())
                 .invoke(linker(), address(name), signature, options);

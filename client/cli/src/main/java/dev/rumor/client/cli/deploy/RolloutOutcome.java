@@ -42,10 +42,10 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
             return;
         }
         if (end.status().state() == RolloutStatus.State.COMPLETED) {
-            throw RumorException.failed(
-                    "rollout " + end.id() + " completed without a test of " + KeyWording.count(end.untestedKeys()) + " ("
-                            + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
-                            + end.id() + "' reverts it");
+            throw RumorException.failed("rollout " + end.id() + " completed without a test of "
+                    + KeyWording.count(end.untestedKeys()) + " ("
+                    + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
+                    + end.id() + "' reverts it");
         }
         // Scripts expect a single line from a plain rollout that has failed.
         if (end.status().state() == RolloutStatus.State.FAILED

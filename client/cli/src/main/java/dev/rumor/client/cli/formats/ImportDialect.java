@@ -171,9 +171,9 @@ final class ImportDialect {
 
     void report(String file, Consumer<String> notes) {
         warnings.forEach((text, lines) -> {
-            String listed = ShortList.GROUPED.first(MAX_LISTED_LINES, lines.stream().map(String::valueOf).toList());
-            notes.accept(
-                    "warning: " + file + (lines.size() == 1 ? ", line " : ", lines ") + listed + ": " + text);
+            String listed = ShortList.GROUPED.first(
+                    MAX_LISTED_LINES, lines.stream().map(String::valueOf).toList());
+            notes.accept("warning: " + file + (lines.size() == 1 ? ", line " : ", lines ") + listed + ": " + text);
         });
     }
 }

@@ -69,7 +69,8 @@ final class StoreExports {
             notes.accept("all values are empty; if this is wrong, repeat etcdctl without --keys-only");
         }
         if (leased > 0) {
-            notes.accept("the leases of " + KeyWording.count(leased) + " are not imported, so the values do not expire");
+            notes.accept(
+                    "the leases of " + KeyWording.count(leased) + " are not imported, so the values do not expire");
         }
         return keys;
     }

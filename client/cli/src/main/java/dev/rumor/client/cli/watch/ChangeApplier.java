@@ -116,9 +116,8 @@ final class ChangeApplier {
             }
             try {
                 ChangeResult result = change(next);
-                InstanceFallback.Result part = result.isFailed()
-                        ? fallBack(next.instances(), reader)
-                        : InstanceFallback.Result.NONE;
+                InstanceFallback.Result part =
+                        result.isFailed() ? fallBack(next.instances(), reader) : InstanceFallback.Result.NONE;
                 if (part.isApplied()) {
                     past.clearFailures();
                     result = success().without(part.omitted(), "rejected instance", "rejected instances");
@@ -205,7 +204,8 @@ final class ChangeApplier {
                             .orElse(""));
         }
         // Other hosts count the failures, so a halted retry must not withdraw one.
-        boolean hidesFailure = result.isHalted() && published.filter(ChangeResult::isFailed).isPresent();
+        boolean hidesFailure =
+                result.isHalted() && published.filter(ChangeResult::isFailed).isPresent();
         if (!published.equals(Optional.of(result)) && !hidesFailure) {
             published = Optional.of(result);
             results.ifPresent(all -> all.publish(change, result.text()));

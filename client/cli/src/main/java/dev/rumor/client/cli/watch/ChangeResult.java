@@ -35,7 +35,9 @@ record ChangeResult(Kind kind, String detail) {
 
     /// Adds omitted parts to an applied change.
     ChangeResult without(int count, String one, String many) {
-        return count == 0 ? this : new ChangeResult(kind, detail + ", without " + count + " " + (count == 1 ? one : many));
+        return count == 0
+                ? this
+                : new ChangeResult(kind, detail + ", without " + count + " " + (count == 1 ? one : many));
     }
 
     boolean isOk() {

@@ -47,8 +47,7 @@ public record Handler(
         RecordId first = Acknowledger.records(event).first();
         String member = first.node();
         // A gap with this tag can hide records of any member.
-        boolean isOfAnyMember =
-                event instanceof ReadEvent.Gap && first.origin().endsWith("~000000");
+        boolean isOfAnyMember = event instanceof ReadEvent.Gap && first.origin().endsWith("~000000");
         List<String> keys = origins.keys();
         if (!isOfAnyMember && !origins.all().isEmpty() && !origins.matchesName(member) && !keys.contains(key)) {
             String subject = (keys.isEmpty() ? "" : "the key of ") + "the origin " + member;

@@ -69,7 +69,8 @@ final class HostResults implements AutoCloseable {
         List<String> failed = call(RETRY_PAUSE, client -> {
             String own = resultPrefix + client.status().name();
             return client.list(resultPrefix).stream()
-                    .filter(result -> result.text().orElse("").startsWith(change + " " + ChangeResult.Kind.FAILED.prefix))
+                    .filter(result ->
+                            result.text().orElse("").startsWith(change + " " + ChangeResult.Kind.FAILED.prefix))
                     .filter(result -> result.text().orElse("").endsWith(ending))
                     .map(KeyValue::key)
                     .filter(key -> !key.equals(own))

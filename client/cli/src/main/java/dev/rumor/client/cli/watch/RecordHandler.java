@@ -248,7 +248,8 @@ public final class RecordHandler {
     }
 
     private void log(ReadEvent event, String message) {
-        log.accept((event instanceof ReadEvent.Gap ? "gap " : "record ") + Acknowledger.records(event) + ": " + message);
+        log.accept(
+                (event instanceof ReadEvent.Gap ? "gap " : "record ") + Acknowledger.records(event) + ": " + message);
     }
 
     private Duration pause(Past past) {

@@ -323,8 +323,8 @@ class RecordHandlerTest {
         @Override
         public ReadEvent next() {
             isConnected = true;
-            keys.setLast(
-                    keysByOrigin.getOrDefault(Acknowledger.records(events.element()).first().origin(), ""));
+            keys.setLast(keysByOrigin.getOrDefault(
+                    Acknowledger.records(events.element()).first().origin(), ""));
             return events.remove();
         }
 
