@@ -1,16 +1,12 @@
 package dev.rumor.client;
 
-import dev.rumor.client.wire.OlderServices;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
 import dev.rumor.proto.client.v2.InstanceInfo;
 import dev.rumor.proto.client.v2.MemberInfo;
-import dev.rumor.proto.client.v2.ServiceSpec;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,7 +27,7 @@ final class CatalogMessages {
     private static ServiceInstance instance(InstanceInfo info) {
         return new ServiceInstance(
                 member(info.getMember()),
-                definition(info.getService()),
+                ServiceMessages.decodeWithoutChecks(info.getService()),
                 checks(info.getChecksList()),
                 CheckStatus.parse(info.getStatus()),
                 Instant.ofEpochMilli(info.getWrittenMs()));
@@ -61,20 +57,5 @@ final class CatalogMessages {
                         info.getOutput(),
                         info.getServiceId()))
                 .toList();
-    }
-
-    private static ServiceDefinition definition(ServiceSpec spec) {
-        ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
-        Map<String, TaggedAddress> addresses = new HashMap<>();
-        spec.getTaggedAddressesMap()
-                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
-        return base.withId(spec.getId())
-                .withAddress(spec.getAddress())
-                .withTaggedAddresses(addresses)
-                .withTags(OlderServices.allTags(spec.getTagsList(), spec.getMoreTagsList()))
-                .withMeta(spec.getMetaMap())
-                .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
-                .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
-                .withTagOverride(spec.getTagOverride());
     }
 }

@@ -8,18 +8,27 @@ import dev.rumor.proto.client.v2.CheckUpdate;
 import dev.rumor.proto.client.v2.Header;
 import dev.rumor.proto.client.v2.MaintenanceChange;
 import dev.rumor.proto.client.v2.ServiceSpec;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Encodes the definitions of instances and checks.
+/// Converts the definitions of instances and checks.
+///
+/// This class is internal, and can change in any release. The catalogue uses the same messages.
 @NullMarked
-final class ServiceMessages {
+public final class ServiceMessages {
 
     private ServiceMessages() {}
 
     static ServiceSpec toProtobuf(ServiceDefinition service) {
-        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        ServiceSpec.Builder spec = encodeWithoutChecks(service);
         service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
+        return spec.build();
+    }
+
+    public static ServiceSpec.Builder encodeWithoutChecks(ServiceDefinition service) {
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         service.taggedAddresses()
                 .forEach((name, each) -> spec.putTaggedAddresses(
                         name,
@@ -36,8 +45,22 @@ final class ServiceMessages {
                 .putAllMeta(service.meta())
                 .setWeight(service.weight())
                 .setWarningWeight(service.warningWeight())
-                .setTagOverride(service.tagOverride())
-                .build();
+                .setTagOverride(service.tagOverride());
+    }
+
+    public static ServiceDefinition decodeWithoutChecks(ServiceSpec spec) {
+        ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
+        Map<String, TaggedAddress> addresses = new HashMap<>();
+        spec.getTaggedAddressesMap()
+                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
+        return base.withId(spec.getId())
+                .withAddress(spec.getAddress())
+                .withTaggedAddresses(addresses)
+                .withTags(OlderServices.allTags(spec.getTagsList(), spec.getMoreTagsList()))
+                .withMeta(spec.getMetaMap())
+                .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
+                .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
+                .withTagOverride(spec.getTagOverride());
     }
 
     static CheckSpec toProtobuf(CheckDefinition check) {

@@ -8,12 +8,14 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Decodes the users of a key. A label of a later release becomes the value that claims least.
+///
+/// This class is internal, and can change in any release. Members use the same reply among each other.
 @NullMarked
-final class UsageMessages {
+public final class UsageMessages {
 
     private UsageMessages() {}
 
-    static List<KeyUsage.Host> hosts(UsageReply reply) {
+    public static List<KeyUsage.Host> hosts(UsageReply reply) {
         return reply.getHostsList().stream()
                 .map(host -> new KeyUsage.Host(
                         host.getName(),

@@ -4,6 +4,7 @@ import dev.rumor.api.CatalogBatch;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.ServiceMessages;
 import dev.rumor.proto.client.v2.CatalogReply;
 import dev.rumor.proto.client.v2.CheckInfo;
 import dev.rumor.proto.client.v2.InstanceInfo;
@@ -27,7 +28,7 @@ public final class CatalogMapper {
     private static InstanceInfo toProtobuf(ServiceInstance instance) {
         return InstanceInfo.newBuilder()
                 .setMember(toProtobuf(instance.member()))
-                .setService(ServiceMapper.toProtobuf(instance.definition()))
+                .setService(ServiceMessages.encodeWithoutChecks(instance.definition()))
                 .addAllChecks(toProtobuf(instance.checks()))
                 .setStatus(instance.status().label())
                 .setWrittenMs(instance.written().toEpochMilli())

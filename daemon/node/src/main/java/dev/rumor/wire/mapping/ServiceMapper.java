@@ -4,9 +4,7 @@ import dev.rumor.api.ServiceChange;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
-import dev.rumor.client.TaggedAddress;
-import dev.rumor.client.wire.OlderServices;
-import dev.rumor.proto.client.v2.AddressSpec;
+import dev.rumor.client.ServiceMessages;
 import dev.rumor.proto.client.v2.CheckSpec;
 import dev.rumor.proto.client.v2.CheckUpdate;
 import dev.rumor.proto.client.v2.Header;
@@ -14,13 +12,12 @@ import dev.rumor.proto.client.v2.MaintenanceChange;
 import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.ServiceSpec;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// Decodes a [ServiceChange], and encodes the definition of an instance.
+/// Decodes a [ServiceChange].
 @NullMarked
 public final class ServiceMapper {
 
@@ -44,42 +41,8 @@ public final class ServiceMapper {
         };
     }
 
-    /// For the catalogue, which has no definitions of checks.
-    static ServiceSpec toProtobuf(ServiceDefinition service) {
-        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        service.taggedAddresses()
-                .forEach((name, each) -> spec.putTaggedAddresses(
-                        name,
-                        AddressSpec.newBuilder()
-                                .setAddress(each.address())
-                                .setPort(each.port())
-                                .build()));
-        return spec.setName(service.name())
-                .setId(service.id())
-                .setAddress(service.address())
-                .setPort(service.port())
-                .addAllTags(OlderServices.firstTags(service.tags()))
-                .addAllMoreTags(OlderServices.moreTags(service.tags()))
-                .putAllMeta(service.meta())
-                .setWeight(service.weight())
-                .setWarningWeight(service.warningWeight())
-                .setTagOverride(service.tagOverride())
-                .build();
-    }
-
-    static ServiceDefinition fromProtobuf(ServiceSpec spec) {
-        ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
-        Map<String, TaggedAddress> addresses = new HashMap<>();
-        spec.getTaggedAddressesMap()
-                .forEach((name, each) -> addresses.put(name, new TaggedAddress(each.getAddress(), each.getPort())));
-        return base.withId(spec.getId())
-                .withAddress(spec.getAddress())
-                .withTaggedAddresses(addresses)
-                .withTags(OlderServices.allTags(spec.getTagsList(), spec.getMoreTagsList()))
-                .withMeta(spec.getMetaMap())
-                .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
-                .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
-                .withTagOverride(spec.getTagOverride())
+    private static ServiceDefinition fromProtobuf(ServiceSpec spec) {
+        return ServiceMessages.decodeWithoutChecks(spec)
                 .withChecks(spec.getChecksList().stream()
                         .map(ServiceMapper::fromProtobuf)
                         .toList());

@@ -2,6 +2,7 @@ package dev.rumor.wire.questions;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.rumor.client.KeyUsage;
+import dev.rumor.client.UsageMessages;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.peer.v2.ClientsQuery;
 import dev.rumor.proto.peer.v2.ForgetQuery;
@@ -122,7 +123,7 @@ public final class UsageCodec {
     /// @param name of the member that has signed the answer
     public static Optional<KeyUsage.Host> decodeHost(String name, byte[] content) {
         return parse(content, UsageReply.getDefaultInstance())
-                .flatMap(reply -> UsageMapper.hosts(reply).stream().findFirst())
+                .flatMap(reply -> UsageMessages.hosts(reply).stream().findFirst())
                 .map(host -> new KeyUsage.Host(name, host.state(), host.clients(), host.isTruncated()));
     }
 

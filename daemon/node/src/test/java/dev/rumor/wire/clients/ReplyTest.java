@@ -267,8 +267,8 @@ class ReplyTest {
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
-        // Members exchange the same message, and have their own decoder.
-        assertThat(UsageMapper.hosts(UsageMapper.toProtobuf(usage()))).isEqualTo(usage().hosts());
+        // Members exchange the same message.
+        assertThat(ClientSide.decode(UsageMapper.toProtobuf(usage()))).isEqualTo(usage().hosts());
     }
 
     @Test
