@@ -1,5 +1,6 @@
 package dev.rumor.access;
 
+import dev.rumor.api.BackgroundWriter;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.AccessResult;
 import dev.rumor.client.ErrorCode;
@@ -18,6 +19,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.security.KnownClients;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.security.StatementIndex;
+import dev.rumor.storage.DataDirectory;
 import dev.rumor.wire.questions.AccessCodec;
 import dev.rumor.wire.questions.AccessCodec.Submission;
 import java.io.IOException;
@@ -53,6 +55,8 @@ public final class ClusterAccess {
     /// A member whose disk hangs answers before the question ends.
     private static final Duration SAVE_TIME = MemberQueries.MAX_WAIT.minusSeconds(1);
 
+    private static final Duration LAST_WAIT = Duration.ofSeconds(5);
+
     /// @param hasKeys whether the node is synchronised with its cluster
     /// @param forged counts and logs the text
     public record Host(
@@ -68,11 +72,12 @@ public final class ClusterAccess {
     private final HistoryOptions options;
     private final StatementSet statements;
     private final StatementSync sync;
-    private final StatementSaver saver;
+    private final BackgroundWriter saver;
     private final Evictions evictions;
     private final SequencedSet<String> clusterIds = new LinkedHashSet<>();
     private final boolean hadFile;
 
+    private volatile Optional<StatementFile> newestFile = Optional.empty();
     private boolean isSettled;
     private boolean isReady;
     /// Whether clients, the disk and the peers still lack a change.
@@ -90,7 +95,11 @@ public final class ClusterAccess {
         this.evictions = new Evictions(host.queries(), host.loop(), security::clients);
         this.sync = new StatementSync(statements, new ForSync());
         Optional<Path> directory = options.directory();
-        this.saver = new StatementSaver(directory, options.log());
+        String warning = "cannot save the grants and revocations: {}; this node applies them, and tries again";
+        this.saver = new BackgroundWriter(
+                BackgroundWriter.newThread("rumor-access"),
+                () -> newestFile.orElseThrow().write(directory.orElseThrow()),
+                failed -> options.log().warn(warning, DataDirectory.reason(failed)));
         Optional<StatementFile> saved = directory.isPresent() ? StatementFile.read(directory.get()) : Optional.empty();
         hadFile = saved.isPresent();
         saved.ifPresent(file -> {
@@ -151,8 +160,9 @@ public final class ClusterAccess {
         commonHash = "";
         security.apply(StatementIndex.of(all, isReady));
         // After a restart, a node could not tell an incomplete copy from a complete one.
-        if (hasChanged && isReady) {
-            saver.save(new StatementFile(isSettled, List.copyOf(clusterIds), all));
+        if (hasChanged && isReady && options.directory().isPresent()) {
+            newestFile = Optional.of(new StatementFile(isSettled, List.copyOf(clusterIds), all));
+            saver.save();
         }
         hasChanged = false;
         sync.announce(isReady, security.clients().hasAdmin());
@@ -290,7 +300,7 @@ public final class ClusterAccess {
             return CompletableFuture.completedFuture(Receipt.OTHER_TOKEN);
         }
         return saver.flush()
-                .thenApply(isSaved -> isSaved ? Receipt.SAVED : Receipt.UNSAVED)
+                .thenApply(problem -> problem.isEmpty() ? Receipt.SAVED : Receipt.UNSAVED)
                 .completeOnTimeout(Receipt.UNSAVED, SAVE_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -367,6 +377,7 @@ public final class ClusterAccess {
 
     /// Waits for the last write. Do not call it on the event loop.
     public void awaitEnd() {
-        saver.close();
+        saver.close(saver.hasFailed());
+        BackgroundWriter.await(saver.ended(), LAST_WAIT);
     }
 }

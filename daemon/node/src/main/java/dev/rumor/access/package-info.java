@@ -8,7 +8,7 @@
 /// | `StatementSync` | pulls the statements that a linked member has and this node lacks |
 /// | `ReceiptQuestion`, `Receipt` | pass new statements to all members, and report where they hold |
 /// | `Evictions`, `StatedAdmins` | find out whether the members accept an eviction |
-/// | `StatementFile`, `StatementSaver` | the file in the data directory, and the writes to it |
+/// | `StatementFile` | the file in the data directory |
 ///
 /// This package is internal and can change in any release.
 @NullMarked

@@ -5,6 +5,8 @@
 /// No method blocks, and any thread can call any method. A future can complete on the calling thread or on a thread
 /// of the node, so functions that are added to it must not block.
 ///
+/// [dev.rumor.api.BackgroundWriter] is here only because all features and front ends can use this package.
+///
 /// This package is internal and can change in any release.
 /// Applications use [dev.rumor.node.Rumor] or [dev.rumor.client.RumorClient].
 ///

@@ -1,5 +1,6 @@
 package dev.rumor.usage;
 
+import dev.rumor.api.BackgroundWriter;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
 import dev.rumor.usage.UsageFormat.Saved;
@@ -8,9 +9,8 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 
 /// Saves a [UsageTable] on a thread of its own, so that a disk that hangs blocks nothing else.
@@ -23,18 +23,14 @@ final class UsageFile {
 
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
     private static final long MIN_PAUSE_MILLIS = 500;
-    private static final long RETRY_MILLIS = 10_000;
+    private static final Duration RETRY = Duration.ofSeconds(10);
 
     private final Disk disk;
     private final UsageTable table;
     private final Logger log;
-    private final CountDownLatch closed = new CountDownLatch(1);
-
-    /// The state of the next write; null if none is due.
-    private @Nullable State due;
-
-    private @Nullable Thread writer;
-    private boolean hasFailed;
+    private final ScheduledExecutorService thread = BackgroundWriter.newThread("rumor-usage");
+    private final BackgroundWriter writer = new BackgroundWriter(thread, this::write, this::warn);
+    private final AtomicBoolean hasNewRows = new AtomicBoolean();
 
     UsageFile(Disk disk, UsageTable table, Logger log) {
         this.disk = disk;
@@ -61,54 +57,29 @@ final class UsageFile {
     }
 
     /// Does not block.
-    synchronized void save(State state) {
-        if (closed.getCount() == 0 || due != null && state == State.SETTLED) {
-            return;
+    void save(State state) {
+        if (state == State.GROWING) {
+            hasNewRows.set(true);
         }
-        due = state;
-        if (writer == null) {
-            writer = Thread.ofPlatform().daemon().name("rumor-usage").start(this::writeWhileDue);
-        }
+        writer.save();
     }
 
-    private synchronized @Nullable State takeDue() {
-        State state = due;
-        due = null;
-        if (state == null) {
-            writer = null;
-        }
-        return state;
-    }
-
-    private void writeWhileDue() {
-        for (State state = takeDue(); state != null; state = takeDue()) {
-            write(state);
-            if (hasFailed || state == State.GROWING) {
-                save(State.SETTLED);
-                pause(hasFailed ? RETRY_MILLIS : MIN_PAUSE_MILLIS + table.size());
-            }
-        }
-    }
-
-    private void pause(long millis) {
-        try {
-            closed.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void write(State state) {
+    private void write() throws IOException {
+        State state = writer.isClosed() ? State.FINAL : hasNewRows.getAndSet(false) ? State.GROWING : State.SETTLED;
         try {
             disk.replace(NAME, UsageFormat.encode(new Saved(state, table.sinceMillis(), table.rows())));
-            hasFailed = false;
-        } catch (IOException failed) {
-            if (!hasFailed) {
-                log.warn("cannot save the readers of keys in {}: {}", disk, DataDirectory.reason(failed));
+            if (state == State.GROWING) {
+                writer.saveAfterPause(Duration.ofMillis(MIN_PAUSE_MILLIS + table.size()));
             }
-            hasFailed = true;
+        } catch (IOException failed) {
             discard();
+            writer.saveAfterPause(RETRY);
+            throw failed;
         }
+    }
+
+    private void warn(IOException failed) {
+        log.warn("cannot save the readers of keys in {}: {}", disk, DataDirectory.reason(failed));
     }
 
     /// After a restart, the old file would claim to have all rows. A full disk still allows a deletion.
@@ -123,18 +94,8 @@ final class UsageFile {
 
     /// Waits for the last write, but not for a disk that hangs.
     void close() {
-        Thread last;
-        synchronized (this) {
-            save(State.FINAL);
-            closed.countDown();
-            last = writer;
-        }
-        try {
-            if (last != null && !last.join(END_TIMEOUT)) {
-                last.interrupt(); // another process can get the directory
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        writer.close(true);
+        BackgroundWriter.await(writer.ended(), END_TIMEOUT);
+        thread.shutdownNow(); // another process can get the directory
     }
 }

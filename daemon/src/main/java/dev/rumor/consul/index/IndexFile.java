@@ -1,5 +1,6 @@
 package dev.rumor.consul.index;
 
+import dev.rumor.api.BackgroundWriter;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,9 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /// Keeps an [IndexTable] across restarts. A thread reserves numbers ahead of the counter, so no read waits for the
@@ -31,10 +30,10 @@ final class IndexFile {
 
     private final Path path;
     private final Logger log;
-    private final CountDownLatch started = new CountDownLatch(1);
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final BackgroundWriter writer =
+            new BackgroundWriter(BackgroundWriter.newThread("rumor-consul-indexes"), this::write, _ -> {});
 
+    private Optional<IndexTable> followed = Optional.empty();
     private long reserved;
     private long savedCreations = -1;
     private long pause;
@@ -65,15 +64,14 @@ final class IndexFile {
 
     /// Waits for the first reservation, unless the disk hangs.
     void follow(IndexTable table) {
-        Thread.ofPlatform().daemon().name("rumor-consul-indexes").start(() -> {
-            do {
-                save(table, false);
-                started.countDown();
-            } while (!await(closing, PERIOD));
-            save(table, true);
-            closed.countDown();
-        });
-        await(started, MAX_WAIT);
+        followed = Optional.of(table);
+        BackgroundWriter.await(writer.save(), MAX_WAIT);
+    }
+
+    /// Logs its own faults: they last until the versions are saved, because the counter alone can fit on a full disk.
+    private void write() {
+        save(followed.orElseThrow(), writer.isClosed());
+        writer.saveAfter(PERIOD);
     }
 
     private void save(IndexTable table, boolean isFinal) {
@@ -105,16 +103,7 @@ final class IndexFile {
 
     /// Waits for the last write, unless the disk hangs.
     void close() {
-        closing.countDown();
-        await(closed, MAX_WAIT);
-    }
-
-    private static boolean await(CountDownLatch latch, Duration limit) {
-        try {
-            return latch.await(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+        writer.close(true);
+        BackgroundWriter.await(writer.ended(), MAX_WAIT);
     }
 }

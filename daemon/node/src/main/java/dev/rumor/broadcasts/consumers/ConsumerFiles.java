@@ -1,5 +1,6 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.api.BackgroundWriter;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
 import dev.rumor.wire.entries.ConsumerEntry;
@@ -15,10 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,13 +40,7 @@ public final class ConsumerFiles {
 
     private final Optional<Path> directory;
     private final Logger log;
-    private final ExecutorService writer = new ThreadPoolExecutor(
-            0,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().daemon().name("rumor-consumers").factory());
+    private final ExecutorService writer = BackgroundWriter.newThread("rumor-consumers");
 
     /// Belongs to the writing thread.
     private boolean hasFailed;
@@ -156,12 +148,9 @@ public final class ConsumerFiles {
 
     /// Waits for the last writes, but not for a disk that hangs. Do not call it on the event loop.
     void close() {
+        CompletableFuture<String> afterAllWrites = change(_ -> {});
         writer.shutdown();
-        try {
-            writer.awaitTermination(LAST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        BackgroundWriter.await(afterAllWrites, LAST_WAIT);
         writer.shutdownNow(); // another process can get the directory
     }
 }

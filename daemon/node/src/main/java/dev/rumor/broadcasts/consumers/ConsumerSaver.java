@@ -1,36 +1,36 @@
 package dev.rumor.broadcasts.consumers;
 
+import dev.rumor.api.BackgroundWriter;
 import dev.rumor.host.NodeLoop;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/// Decides when one file is saved. One write is in progress at a time.
+/// Saves one file of [ConsumerFiles] if its state has changed. Use it on the event loop, which also reads the state.
 public final class ConsumerSaver<S> {
 
-    private final NodeLoop node;
-    private final Function<S, CompletableFuture<String>> writer;
-    private final Supplier<S> state;
-    private S saved;
+    private static final String CLOSED = "the consumer is closed";
 
-    /// The result of the write that follows the running one; null if none is needed.
-    private @Nullable CompletableFuture<String> next;
+    private final NodeLoop node;
+    private final Function<S, CompletableFuture<String>> file;
+    private final Supplier<S> state;
+    private final BackgroundWriter writer;
+    private S saved;
 
     /// Whether the file is known to have the content [#saved].
     private boolean isOnDisk;
 
     private boolean isWriting;
-    private boolean isScheduled;
-    private boolean isClosed;
 
-    /// @param writer a method of [ConsumerFiles]
-    public ConsumerSaver(NodeLoop node, Function<S, CompletableFuture<String>> writer, Supplier<S> state, S saved) {
+    /// @param file a method of [ConsumerFiles]
+    public ConsumerSaver(NodeLoop node, Function<S, CompletableFuture<String>> file, Supplier<S> state, S saved) {
         this.node = node;
-        this.writer = writer;
+        this.file = file;
         this.state = state;
         this.saved = saved;
+        this.writer = new BackgroundWriter(this::write, node.loop());
     }
 
     /// After a crash, the node continues with this state.
@@ -40,73 +40,42 @@ public final class ConsumerSaver<S> {
 
     /// Collects the changes of a second in one write, because its syncs compete with those of the log.
     void saveSoon() {
-        saveAfter(1_000);
-    }
-
-    private void saveAfter(long millis) {
-        if (!isScheduled && !isClosed) {
-            isScheduled = true;
-            node.loop().schedule(this::saveIfScheduled, millis, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void saveIfScheduled() {
-        if (isScheduled) {
-            save();
-        }
+        writer.saveAfter(Duration.ofSeconds(1));
     }
 
     /// The future completes on the event loop, with a problem or with an empty string.
     public CompletableFuture<String> save() {
-        CompletableFuture<String> result = next == null ? new CompletableFuture<>() : next;
-        next = result;
-        isScheduled = false;
-        if (!isWriting) {
-            writeNext();
-        }
-        return result;
+        return writer.isClosed() ? CompletableFuture.completedFuture(CLOSED) : writer.save();
     }
 
-    private void writeNext() {
-        CompletableFuture<String> result = next;
-        next = null;
-        isWriting = false;
-        if (result == null) {
-            return;
-        }
+    private CompletableFuture<String> write() {
         S current = state.get();
-        if (isClosed || isOnDisk && current.equals(saved)) {
-            result.complete(isClosed ? "the consumer is closed" : "");
-        } else {
-            isWriting = true;
-            writer.apply(current)
-                    .thenAccept(problem -> node.tryPost(() -> {
-                        written(current, problem);
-                        result.complete(problem);
-                    }));
+        if (writer.isClosed() || isOnDisk && current.equals(saved)) {
+            return CompletableFuture.completedFuture(writer.isClosed() ? CLOSED : "");
         }
-    }
-
-    private void written(S content, String problem) {
-        isOnDisk = problem.isEmpty();
-        if (isOnDisk) {
-            saved = content;
-        } else {
-            saveAfter(5_000);
-        }
-        writeNext();
+        isWriting = true;
+        BiConsumer<String, Throwable> written = (problem, _) -> {
+            isWriting = false;
+            isOnDisk = "".equals(problem);
+            if (isOnDisk) {
+                saved = current;
+            } else {
+                writer.saveAfter(Duration.ofSeconds(5));
+            }
+        };
+        return file.apply(current).whenCompleteAsync(written, node::tryPost);
     }
 
     /// No write begins afterwards, so a deletion of the file is final.
     void close() {
-        isClosed = true;
+        writer.close(false);
     }
 
     /// Writes the state once more if it has changed. The writes keep their order.
     public void closeAfterWrite() {
         S current = state.get();
-        if (!isClosed && (isWriting || !current.equals(saved))) {
-            writer.apply(current);
+        if (!writer.isClosed() && (isWriting || !current.equals(saved))) {
+            file.apply(current);
         }
         close();
     }

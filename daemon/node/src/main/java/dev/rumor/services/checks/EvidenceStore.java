@@ -1,5 +1,6 @@
 package dev.rumor.services.checks;
 
+import dev.rumor.api.BackgroundWriter;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.entries.CheckEvidence;
 import java.io.IOException;
@@ -12,10 +13,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the [CheckEvidence] in the file `checks.state`. No caller waits for a write, and a failed one only makes the
@@ -28,22 +25,17 @@ public final class EvidenceStore {
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final int SPARE_BYTES = 16 << 10;
-    private static final int MAX_CLOSE_SECONDS = 5;
+    private static final Duration LAST_WAIT = Duration.ofSeconds(5);
 
     private final Optional<Path> file;
     private final String bootId = new String(read(BOOT_ID), StandardCharsets.US_ASCII).strip();
+    private final BackgroundWriter writer = new BackgroundWriter(
+            BackgroundWriter.newThread("rumor-checks"),
+            this::write,
+            failed -> LoggerFactory.getLogger("rumor").debug("cannot write {}: {}", FILE, failed.getMessage()));
+    private volatile CheckEvidence newest = CheckEvidence.NONE;
 
-    /// Only the newest write waits. A hanging disk would block the carrier of a virtual thread.
-    private final ExecutorService thread = new ThreadPoolExecutor(
-            0,
-            1,
-            30,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(1),
-            Thread.ofPlatform().name("rumor-checks").daemon().factory(),
-            new ThreadPoolExecutor.DiscardOldestPolicy());
-
-    /// Belongs to the [#thread].
+    /// Only the writes use it.
     private HealthNotice synced = HealthNotice.NONE;
 
     /// @param directory empty if the node keeps nothing on disk
@@ -85,16 +77,17 @@ public final class EvidenceStore {
     }
 
     void save(HealthNotice notice, Map<Long, Long> deadlines, long nowMillis) {
-        file.ifPresent(path -> {
-            CheckEvidence evidence = new CheckEvidence(bootId, nowMillis, notice, Map.copyOf(deadlines));
-            thread.execute(() -> write(path, evidence));
-        });
+        if (file.isPresent() && !writer.isClosed()) {
+            newest = new CheckEvidence(bootId, nowMillis, notice, Map.copyOf(deadlines));
+            writer.save();
+        }
     }
 
     /// Only the notice must survive a power failure, because it can contain a maintenance.
-    private void write(Path path, CheckEvidence evidence) {
+    private void write() throws IOException {
+        CheckEvidence evidence = newest;
         byte[] bytes = evidence.encode();
-        try (RandomAccessFile out = new RandomAccessFile(path.toFile(), "rw")) {
+        try (RandomAccessFile out = new RandomAccessFile(file.orElseThrow().toFile(), "rw")) {
             out.write(bytes);
             if (!evidence.notice().equals(synced)) {
                 out.getFD().sync();
@@ -103,22 +96,16 @@ public final class EvidenceStore {
             if (out.length() < bytes.length + SPARE_BYTES / 2) {
                 out.write(new byte[SPARE_BYTES]);
             }
-        } catch (IOException failed) {
-            LoggerFactory.getLogger("rumor").debug("cannot write {}: {}", path, failed.getMessage());
         }
     }
 
     /// Accepts no further writes.
     void close() {
-        thread.shutdown();
+        writer.close(false);
     }
 
     /// Waits for [#close] and the last write, unless the disk hangs.
     public void awaitEnd() {
-        try {
-            thread.awaitTermination(MAX_CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        BackgroundWriter.await(writer.ended(), LAST_WAIT);
     }
 }
