@@ -104,7 +104,7 @@ class DiskProblemsTest {
             await().until(() -> slow.state().join().status().waiting() == 1);
             CompletableFuture<Status> status = CompletableFuture.supplyAsync(client::status);
             await().during(Duration.ofMillis(300))
-                    .until(() -> backlogBytes(slow) < TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
+                    .until(() -> backlogBytes(slow) < DiskMonitor.MAX_BACKLOG_BYTES + (2 << 20));
             assertThat(status).isNotDone();
 
             slow.post(store::stopDelaying);
@@ -142,12 +142,12 @@ class DiskProblemsTest {
         for (int k = 0; k < 40; k++) {
             broadcast(peer, 1 << 20).join();
         }
-        await().until(() -> backlogBytes(full) > TcpHost.MAX_BACKLOG_BYTES - (2 << 20));
+        await().until(() -> backlogBytes(full) > DiskMonitor.MAX_BACKLOG_BYTES - (2 << 20));
         try (RumorClient client = connect(full)) {
             assertThat(client.read("", 1)).hasSize(1);
             assertThat(client.status().connected()).isEqualTo(1);
         }
-        assertThat(backlogBytes(full)).isLessThan(TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
+        assertThat(backlogBytes(full)).isLessThan(DiskMonitor.MAX_BACKLOG_BYTES + (2 << 20));
         assertThat(CompletableFuture.supplyAsync(peer.view()::hasPeers, peer.loop())
                         .join())
                 .isTrue();
