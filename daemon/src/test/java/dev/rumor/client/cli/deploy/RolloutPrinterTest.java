@@ -22,9 +22,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RolloutPrinterTest {
@@ -55,6 +59,19 @@ class RolloutPrinterTest {
 
         assertThat(out.toString(UTF_8)).contains("n9 and 990 more").doesNotContain("\033");
         assertThat(out.toString(UTF_8).lines()).hasSizeLessThan(25).endsWith("  1,000 of 1,000 " + state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ABSENT, waiting, stopped job", "USER, failed, ''"})
+    void theOutputOfAFailedGateDoesNotMakeAHostOneWithAStoppedJob(RolloutReport.Role role, String state, String text) {
+        RolloutInfo.Builder info = RolloutInfo.newBuilder().setId("r1").setState("failed");
+        info.getPlanBuilder().addStages("all");
+        info.addHostsBuilder().setName("n1").setState(state).setReason("one of its jobs has stopped");
+        RolloutStatus status = ClientSide.decode(info.build(), List.of(KeyChange.delete("k")));
+        RolloutReport report = new RolloutReport(
+                status, Map.of(), 0, Map.of("n1", role), List.of(), Optional.empty(), "", false, Duration.ZERO);
+
+        assertThat(RolloutText.role(report, status.hosts().getFirst())).isEqualTo(text);
     }
 
     @Test

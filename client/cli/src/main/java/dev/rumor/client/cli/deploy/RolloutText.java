@@ -38,9 +38,14 @@ final class RolloutText {
                 : "";
     }
 
-    /// A host with a stopped job has the role of an absent one, because clients of release 0.5 know no other.
+    /// A host with a stopped job has the role of an absent one, because a released enum cannot gain a constant. Only
+    /// the
+    /// daemon writes the reason of such a host, whereas that of a failed host can quote any program.
     static String role(RolloutReport report, RolloutStatus.Host host) {
-        return host.reason().endsWith("jobs has stopped") ? "stopped job" : role(report.roleOf(host));
+        RolloutReport.Role role = report.roleOf(host);
+        return role == RolloutReport.Role.ABSENT && host.reason().endsWith("jobs has stopped")
+                ? "stopped job"
+                : role(role);
     }
 
     /// Empty for a host whose report the rollout needs.
@@ -127,7 +132,7 @@ final class RolloutText {
                 .sorted(Comparator.comparing(ManifestKey::matches))
                 .limit(limit)
                 .toList();
-        return shown.isEmpty() ? KeyWording.count(count) : ShortList.GROUPED.of(shown, count);
+        return shown.isEmpty() ? KeyWording.count(count) : ShortList.of(shown, count);
     }
 
     static String names(List<RolloutStatus.Host> hosts) {
@@ -137,7 +142,7 @@ final class RolloutText {
     }
 
     static String list(List<String> all) {
-        return ShortList.GROUPED.first(MAX_NAMES, all);
+        return ShortList.first(MAX_NAMES, all);
     }
 
     static Map<RolloutStatus.HostState, List<RolloutStatus.Host>> byState(List<RolloutStatus.Host> hosts) {
