@@ -7,29 +7,42 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.jobs.JobProgram;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestTimeout;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntBiFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Runs client commands in this process.
 public final class TestCommands {
 
+    public record Output(int exitCode, String text, String errors) {}
+
     private TestCommands() {}
 
     /// Returns the output of a command that must succeed.
     public static String cli(Rumor node, String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(1, List.of("--node", node.address().toString(), "--timeout", TestTimeout.OPTION));
-        int code = execute(stdio, all.toArray(String[]::new));
-        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
-        return out.toString(StandardCharsets.UTF_8);
+        Output output = capture(all.toArray(String[]::new));
+        assertThat(output.exitCode()).as(output.errors()).isZero();
+        return output.text();
+    }
+
+    public static Output capture(String... arguments) {
+        return capture((out, err) -> execute(Stdio.of(InputStream.nullInputStream(), out, err), arguments));
+    }
+
+    /// @param program gets the standard output and the standard error, and returns the exit code
+    public static Output capture(ToIntBiFunction<OutputStream, OutputStream> program) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = program.applyAsInt(out, err);
+        return new Output(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
     /// Returns the exit code.

@@ -1,15 +1,10 @@
 package dev.rumor.operator;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rumor.TestCommands;
 import dev.rumor.acceptance.Program;
-import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.releases.Release;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,14 +84,11 @@ record Terminal(Release release, Path directory, Consumer<String> journal) {
     }
 
     private static Result execute(String... arguments) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        Stdio stdio = Stdio.of(InputStream.nullInputStream(), output, errors);
-        int code = TestCommands.execute(stdio, arguments);
+        TestCommands.Output output = TestCommands.capture(arguments);
         return new Result(
-                code,
-                output.toString(UTF_8).lines().toList(),
-                errors.toString(UTF_8).lines().toList());
+                output.exitCode(),
+                output.text().lines().toList(),
+                output.errors().lines().toList());
     }
 
     private Supplier<Result> startProcess(List<String> arguments) {

@@ -1,13 +1,13 @@
 package dev.rumor.releases;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.TestCommands;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.commands.RumorCommand;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.util.List;
@@ -18,8 +18,14 @@ record LoadedProgram(URLClassLoader loader) implements AutoCloseable {
 
     /// Runs a command that must succeed, and returns its output. Paths must be absolute.
     List<String> run(String... arguments) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        TestCommands.Output result = TestCommands.capture((output, errors) -> execute(output, errors, arguments));
+        assertThat(result.exitCode())
+                .as("exit code of %s: %s", List.of(arguments), result.errors())
+                .isZero();
+        return result.text().lines().toList();
+    }
+
+    private int execute(OutputStream output, OutputStream errors, String[] arguments) {
         try {
             Class<?> stdio = loader.loadClass(Stdio.class.getName());
             Object streams = JavaClient.call(stdio, "of", InputStream.nullInputStream(), output, errors);
@@ -27,13 +33,10 @@ record LoadedProgram(URLClassLoader loader) implements AutoCloseable {
                     .getDeclaredMethod("commandLine", stdio, Map.class, String[].class);
             create.setAccessible(true);
             Object commandLine = create.invoke(null, streams, Map.of(), arguments);
-            assertThat(JavaClient.call(commandLine, "execute", (Object) arguments))
-                    .as("exit code of %s: %s", List.of(arguments), errors)
-                    .isEqualTo(0);
+            return (Integer) JavaClient.call(commandLine, "execute", (Object) arguments);
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }
-        return output.toString(UTF_8).lines().toList();
     }
 
     @Override
