@@ -46,6 +46,6 @@ public final class ReaderText {
     }
 
     public static String abridge(List<String> names) {
-        return ShortList.PLAIN.first(MAX_NAMES, names);
+        return ShortList.first(MAX_NAMES, names);
     }
 }

@@ -9,14 +9,13 @@ class ShortListTest {
 
     @Test
     void countsOnlyTheItemsBeyondTheLimit() {
-        assertThat(ShortList.PLAIN.first(2, List.of())).isEmpty();
-        assertThat(ShortList.PLAIN.first(2, List.of("a", "b"))).isEqualTo("a, b");
-        assertThat(ShortList.PLAIN.first(2, List.of("a", "b", "c"))).isEqualTo("a, b and 1 more");
+        assertThat(ShortList.first(2, List.of())).isEmpty();
+        assertThat(ShortList.first(2, List.of("a", "b"))).isEqualTo("a, b");
+        assertThat(ShortList.first(2, List.of("a", "b", "c"))).isEqualTo("a, b and 1 more");
     }
 
     @Test
-    void theFormatsDifferInLargeCounts() {
-        assertThat(ShortList.PLAIN.of(List.of("a"), 1235)).isEqualTo("a and 1234 more");
-        assertThat(ShortList.GROUPED.of(List.of("a"), 1235)).isEqualTo("a and 1,234 more");
+    void groupsTheDigitsOfALargeCount() {
+        assertThat(ShortList.of(List.of("a"), 1235)).isEqualTo("a and 1,234 more");
     }
 }

@@ -111,7 +111,7 @@ public final class NodeException extends RuntimeException {
         return new NodeException(
                 ErrorCode.NOT_READY,
                 "the node is not ready: it has not synchronised with its cluster yet, and has no answer from "
-                        + ShortList.PLAIN.first(MAX_NAMED_SEEDS, silentSeeds)
+                        + ShortList.first(MAX_NAMED_SEEDS, silentSeeds)
                         + "; start these seeds or remove them from --seeds, or give --first to one node of a new"
                         + " cluster");
     }

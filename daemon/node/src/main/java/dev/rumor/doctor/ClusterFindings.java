@@ -224,7 +224,7 @@ final class ClusterFindings {
     }
 
     static String names(List<String> all) {
-        return ShortList.PLAIN.first(MAX_NAMED, all.stream().sorted().toList());
+        return ShortList.first(MAX_NAMED, all.stream().sorted().toList());
     }
 
     private void add(Severity severity, String kind, String member, String message, String remedy) {

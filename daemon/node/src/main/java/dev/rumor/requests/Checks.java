@@ -55,7 +55,7 @@ final class Checks {
         }
         return Optional.of(new NodeException(
                 ErrorCode.NEEDS_UPGRADE,
-                problem + ": upgrade " + ShortList.PLAIN.first(MAX_NAMED_MEMBERS, older)
+                problem + ": upgrade " + ShortList.first(MAX_NAMED_MEMBERS, older)
                         + " and remove --max-cluster-version there, or evict members that will not return"));
     }
 

@@ -145,7 +145,7 @@ public final class RolloutMonitor {
         int others = now.values().size() - 1;
         String text = TerminalText.escape(
                 "rollout " + now.id() + " of '" + now.values().getFirst().key() + "'"
-                        + ShortList.PLAIN.more(others) + ": "
+                        + ShortList.more(others) + ": "
                         + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
                         + now.stages().size() + (now.reason().isEmpty() ? "" : "; " + now.reason()));
         if (now.phase() == Phase.FAILED || now.phase() == Phase.PAUSED) {

@@ -277,9 +277,8 @@ final class RevertCommand implements Callable<Integer> {
         plan.steps().forEach(step -> print(step, client));
         if (plan.changes() > plan.steps().size()) {
             stdio.out()
-                    .println("..."
-                            + ShortList.GROUPED.more(
-                                    plan.changes() - plan.steps().size()));
+                    .println(
+                            "..." + ShortList.more(plan.changes() - plan.steps().size()));
         }
     }
 

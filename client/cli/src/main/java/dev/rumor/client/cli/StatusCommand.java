@@ -160,7 +160,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static String missing(Receipts receipts) {
-        return ShortList.GROUPED.of(receipts.missing(), receipts.active() - receipts.stored());
+        return ShortList.of(receipts.missing(), receipts.active() - receipts.stored());
     }
 
     private void printStatus(RumorClient client) {
@@ -230,7 +230,7 @@ public final class StatusCommand implements Callable<Integer> {
                         + (each.getValue().isNegative() ? " behind" : " ahead"))
                 .toList();
         if (!clocks.isEmpty()) {
-            table.row("clocks", ShortList.GROUPED.first(MAX_NAMED, clocks));
+            table.row("clocks", ShortList.first(MAX_NAMED, clocks));
         }
     }
 
@@ -256,7 +256,7 @@ public final class StatusCommand implements Callable<Integer> {
         List<String> names = versions.heldBackBy();
         List<String> first = names.subList(0, Math.min(MAX_NAMED, names.size()));
         return "cluster version " + versions.cluster()
-                + (names.isEmpty() ? "" : ", held back by " + ShortList.GROUPED.of(first, names.size()));
+                + (names.isEmpty() ? "" : ", held back by " + ShortList.of(first, names.size()));
     }
 
     private static Table logs(Status status) {

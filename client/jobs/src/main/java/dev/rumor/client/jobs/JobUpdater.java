@@ -330,7 +330,7 @@ final class JobUpdater {
     }
 
     private Optional<String> describe(SortedMap<String, StepFailure> omitted) {
-        String more = ShortList.PLAIN.more(omitted.size() - 1);
+        String more = ShortList.more(omitted.size() - 1);
         return omitted.entrySet().stream()
                 .findFirst()
                 .map(first -> "left out the change of the instance " + first.getKey() + more + ": "

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Context;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.NameList;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
@@ -133,8 +134,7 @@ public final class VersionAgreement {
 
     private String advice(List<String> older) {
         List<String> names = older.isEmpty() ? List.of(settings.name()) : older;
-        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
-        return "upgrade " + String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size()))) + more
+        return "upgrade " + NameList.first(MAX_NAMED, names)
                 + " and remove --max-cluster-version there, or evict members that will not return";
     }
 

@@ -191,9 +191,7 @@ public final class Format1Migration {
 
     private static String ranges(List<Range> ranges) {
         int more = ranges.size() - MAX_LOGGED_RANGES;
-        return more > 0
-                ? ranges.subList(0, MAX_LOGGED_RANGES) + ShortList.PLAIN.more(more) + " ranges"
-                : ranges.toString();
+        return more > 0 ? ranges.subList(0, MAX_LOGGED_RANGES) + ShortList.more(more) + " ranges" : ranges.toString();
     }
 
     private static String number(long count) {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.NameList;
 import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.Phase;
@@ -200,10 +201,8 @@ public final class MemoryShortage {
                 names.stream().filter(name -> !exceeded.contains(name)).toList();
         exceeded = new TreeSet<>(names);
         if (!added.isEmpty()) {
-            int named = Math.min(added.size(), MAX_NAMED);
             context.warn("the keys need " + memory + " bytes, which exceeds the capacity of "
-                    + String.join(", ", added.subList(0, named))
-                    + (named < added.size() ? " and " + (added.size() - named) + " more members" : "")
+                    + NameList.first(MAX_NAMED, added)
                     + "; a member that cannot hold the keys stops serving them; delete keys, or give these members a"
                     + " larger heap (-Xmx) or --key-capacity");
         }

@@ -1,6 +1,7 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.NameList;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -400,8 +401,7 @@ final class RolloutTally {
     }
 
     static String abridge(List<String> names) {
-        return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
-                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+        return NameList.first(MAX_NAMES, names);
     }
 
     private RolloutProgress progress(Phase phase, String reason) {

@@ -134,9 +134,8 @@ public final class SchemaCommands {
                 + Quantity.number(report.invalid()) + " invalid");
         report.violations().forEach(each -> lines.add("  " + each.key() + ": " + each.problem()));
         if (report.invalid() > report.violations().size()) {
-            lines.add(" "
-                    + ShortList.GROUPED.more(
-                            report.invalid() - report.violations().size()));
+            lines.add(
+                    " " + ShortList.more(report.invalid() - report.violations().size()));
         }
         if (report.unchecked() > 0) {
             lines.add("not checked within the time limit: " + KeyWording.count(report.unchecked()));

@@ -83,7 +83,7 @@ public interface ChangeTarget {
     /// @param keys those that the host uses, and that the watcher may no longer get
     static Optional<String> lostRights(Stream<String> keys) {
         List<String> lost = keys.sorted().toList();
-        String more = ShortList.PLAIN.more(lost.size() - 1);
+        String more = ShortList.more(lost.size() - 1);
         return lost.stream().findFirst().map(key -> "the right 'get' is missing for '" + key + "'" + more);
     }
 

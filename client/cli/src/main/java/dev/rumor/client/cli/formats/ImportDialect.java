@@ -171,7 +171,7 @@ final class ImportDialect {
 
     void report(String file, Consumer<String> notes) {
         warnings.forEach((text, lines) -> {
-            String listed = ShortList.GROUPED.first(
+            String listed = ShortList.first(
                     MAX_LISTED_LINES, lines.stream().map(String::valueOf).toList());
             notes.accept("warning: " + file + (lines.size() == 1 ? ", line " : ", lines ") + listed + ": " + text);
         });

@@ -176,7 +176,7 @@ final class InstanceFallback {
     }
 
     private static String names(List<Line> lines) {
-        return TerminalText.escape(ShortList.PLAIN.first(
+        return TerminalText.escape(ShortList.first(
                 MAX_NAMED, lines.stream().map(Line::instance).sorted().toList()));
     }
 }
