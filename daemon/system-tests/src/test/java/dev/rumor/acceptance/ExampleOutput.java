@@ -73,7 +73,10 @@ public final class ExampleOutput {
         Matcher expectedMatcher = VARIABLE.matcher(expected);
         Matcher actual = VARIABLE.matcher(printed);
         while (expectedMatcher.find() && actual.find()) {
-            replacements.put(expectedMatcher.group(), actual.group());
+            // A duration such as "3 s" can be a part of any command, but no command refers to one.
+            if (!expectedMatcher.group().contains(" ")) {
+                replacements.put(expectedMatcher.group(), actual.group());
+            }
         }
     }
 }

@@ -126,7 +126,7 @@ public class ProductionIT {
                 || example.output().contains("handled on 2 of 3 hosts")) {
             // These show a state that takes some time. All other commands must work at their first attempt.
             await().untilAsserted(() -> compare(example));
-        } else if (command.startsWith("for ")) {
+        } else if (example.output().isEmpty() || example.output().equals(List.of("..."))) {
             hosts.get("ops").sh(terminal + "set -e\n" + command);
         } else {
             compare(example);
