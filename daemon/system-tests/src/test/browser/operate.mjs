@@ -39,7 +39,7 @@ async function save(page, label = "Save") {
 async function theKeyboardCreatesAKeyAndMarkupStaysText(page) {
   const key = "<img src=x> ?#%+&ü";
   await shows(page, "#self", "n1");
-  for (const [shortcut, selector] of [["2", "#keys"], ["n", "#editor"]]) {
+  for (const [shortcut, selector] of [["4", "#keys"], ["n", "#editor"]]) {
     await page.keyboard.press(shortcut);
     await page.waitForSelector(selector);
   }
