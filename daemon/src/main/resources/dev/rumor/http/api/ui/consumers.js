@@ -56,11 +56,11 @@ export function Consumers({ query: { host } }) {
     <p>${consumers && summary(consumers, "consumer")} ${host && html`<a href=${link("consumers")}>All hosts</a>`}
       ${" "}<button class="quiet" onClick=${result.reload}>Refresh</button></p>`;
   return html`
-    <${Jobs} host=${host} />
     <${Card} id="consumers" title=${title} aside=${aside}>
       <${Pending} of=${result} />
       <${Problem} error=${refusal}><br />The consumers of other members are unknown.<//>
       ${consumers && html`<${Listing} items=${consumers} noun="consumer" columns=${COLUMNS} words=${words} row=${row} />`}
       ${secured && !isAdmin && html`<p class="soft small">Your token can hide jobs and consumers.</p>`}
-    <//>`;
+    <//>
+    <${Jobs} host=${host} />`;
 }
