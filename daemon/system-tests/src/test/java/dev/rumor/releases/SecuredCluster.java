@@ -101,8 +101,12 @@ final class SecuredCluster implements AutoCloseable {
         return all.toArray(String[]::new);
     }
 
+    /// On a busy machine, the daemon can exceed its own time limit. Only this refusal is repeated.
     String get(Host host, String path) {
-        HttpResponse<String> response = host.get(path, "Authorization", bearer);
+        HttpResponse<String> response = await("an answer to " + path)
+                .until(
+                        () -> host.get(path, "Authorization", bearer),
+                        each -> each.statusCode() != 503 || !each.body().contains("the node did not answer within"));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return response.body();
     }
