@@ -7,7 +7,7 @@
 
   <groupId>dev.rumor</groupId>
   <artifactId>rumor</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Rumor</name>
   <description>A gossip daemon that delivers records to every host of a cluster.</description>

@@ -7,7 +7,7 @@
   <!-- Without a parent: an application that imports this pom must not get the versions of other libraries. -->
   <groupId>dev.rumor</groupId>
   <artifactId>rumor-bom</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Rumor BOM</name>
   <description>The versions of all Rumor libraries, for the dependency management of an application.</description>

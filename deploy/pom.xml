@@ -11,7 +11,7 @@
   <parent>
     <groupId>dev.rumor</groupId>
     <artifactId>rumor</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
 
   <artifactId>rumor-packages</artifactId>

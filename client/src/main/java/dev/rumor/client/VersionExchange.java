@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 final class VersionExchange {
 
     /// The release of this client.
-    static final String RELEASE = "0.7";
+    static final String RELEASE = "0.8";
 
     /// No other request of a connection has this id.
     static final long FIRST_REQUEST = -1;

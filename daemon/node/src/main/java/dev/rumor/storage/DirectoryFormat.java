@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 public final class DirectoryFormat {
 
     /// The highest format that this release can open.
-    static final int NEWEST = 7;
+    static final int NEWEST = 8;
 
     /// The first format with the store of the keys.
     private static final int STORE = 4;

@@ -31,6 +31,9 @@ public record ClusterVersion(int major, int minor) implements Comparable<Cluster
     /// directory format 7.
     public static final ClusterVersion V0_7 = new ClusterVersion(0, 7);
 
+    /// Has the directory format 8.
+    public static final ClusterVersion V0_8 = new ClusterVersion(0, 8);
+
     private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";
     private static final Pattern VERSION = Pattern.compile(NUMBERS);
     private static final Pattern HELD = Pattern.compile("\\(held at " + NUMBERS + "\\)");
