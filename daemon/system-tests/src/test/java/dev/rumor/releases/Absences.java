@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 import tools.jackson.databind.JsonNode;
 
 /// Finds false absences in the changes that each daemon records about each member, so it also finds the shortest
-/// ones. Releases before 0.4 record none.
+/// ones.
 @NullMarked
 final class Absences {
 

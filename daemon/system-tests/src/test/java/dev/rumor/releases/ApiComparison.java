@@ -42,7 +42,7 @@ final class ApiComparison {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("dev.rumor.client.RumorClient", "dev.rumor.node.Rumor", "dev.rumor.metrics.NodeMetrics");
         assertUnbroken(types, release.toString());
-        release.testcontainersJar().ifPresent(ApiComparison::assertTestcontainersCompatibleWith);
+        assertTestcontainersCompatibleWith(release.testcontainersJar());
 
         // A record pattern names all components, so a new one breaks it even if the old constructor remains.
         Map<String, List<String>> released = recordComponents(release, types, JApiClass::getOldClass);

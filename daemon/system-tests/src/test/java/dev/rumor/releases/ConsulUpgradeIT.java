@@ -24,7 +24,7 @@ class ConsulUpgradeIT {
     void watchersWithIndexesOfTheOldReleaseMissNoChange(@TempDir Path directory) {
         Address consul = new Address("127.0.0.1", DaemonProcess.freePorts(1).getFirst());
         try (Host host = new Host(directory, "n1", "--data-dir=data", "--consul-http=" + consul)) {
-            start(host, Release.of("0.3"));
+            start(host, Release.last());
             set(host, "changed/k", "old");
             set(host, "same/k", "old");
             Map<String, StrictWatcher> watchers = new HashMap<>();

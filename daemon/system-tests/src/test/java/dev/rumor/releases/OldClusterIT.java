@@ -4,20 +4,14 @@ import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.acceptance.Program;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// A current daemon joins a cluster of each earlier release.
+/// A current daemon joins a cluster of the last release.
 @Tag("upgrades")
-@ParameterizedClass
-@MethodSource("dev.rumor.releases.Release#earlier")
-class OldClusterIT extends EachOldRelease {
+class OldClusterIT extends WithLastRelease {
 
     @Test
     void aLoneCurrentNodeLaterJoinsAnOldCluster() {
@@ -35,25 +29,16 @@ class OldClusterIT extends EachOldRelease {
                 cluster.query(CURRENT, lone, client -> client.broadcast("first")) + " first",
                 cluster.query(old, n2, client -> client.broadcast("second")) + " second");
         cluster.awaitMembers(List.of(n1, n2));
-        cluster.awaitVersion(List.of(lone), "0.2", List.of());
+        cluster.awaitVersion(List.of(lone), old.version(), List.of());
         lone.daemon().stop();
 
         lone.start(CURRENT, "--seeds", n1.address()).awaitReady();
 
         cluster.awaitMembers(all);
         cluster.awaitVersion(List.of(lone), old.version(), List.of(n1, n2));
-        if (old.version().equals("0.2")) {
-            assertRolloutIsRefused(lone, "needs the cluster version 0.3");
-            assertRolloutIsRefused(n1, "without rollouts");
-        } else {
-            if (!oldHasStoreAndDeployments()) {
-                assertRolloutIsRefused(lone, "needs the cluster version 0.4", "--service=web");
-                assertRolloutIsRefused(n1, "without deployments", "--service=web");
-            }
-            cluster.run(CURRENT, lone, "rollout", "start", "cluster", "9", "--stages=1,all", "--soak=100ms");
-            awaitKeys(all, Map.of("lone", "1", "cluster", "9"));
-            cluster.use(old, n1, client -> client.set("cluster", "2"));
-        }
+        cluster.run(CURRENT, lone, "rollout", "start", "cluster", "9", "--stages=1,all", "--soak=100ms");
+        awaitKeys(all, Map.of("lone", "1", "cluster", "9"));
+        cluster.use(old, n1, client -> client.set("cluster", "2"));
         cluster.use(CURRENT, lone, client -> client.set("joined", "3"));
         awaitKeys(all, Map.of("lone", "1", "cluster", "2", "joined", "3"));
         for (Host host : all) {
@@ -61,13 +46,5 @@ class OldClusterIT extends EachOldRelease {
                     .untilAsserted(() -> assertThat(cluster.query(old, host, JavaClient::records))
                             .containsExactlyInAnyOrderElementsOf(records));
         }
-    }
-
-    private void assertRolloutIsRefused(Host host, String reason, String... options) {
-        String[] arguments = Stream.concat(Stream.of("rollout", "start", "cluster", "9"), Stream.of(options))
-                .toArray(String[]::new);
-        Program rollout = cluster.startCommand(CURRENT, List.of(host), arguments);
-        assertThat(rollout.exitCode()).isOne();
-        assertThat(String.join("\n", rollout.errorLines())).contains(reason, "upgrade");
     }
 }

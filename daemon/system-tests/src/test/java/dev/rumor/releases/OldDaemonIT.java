@@ -11,14 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Daemons of each earlier release meet current daemons after the cluster version has risen.
+/// Daemons of the last release meet current daemons after the cluster version has risen.
 @Tag("upgrades")
-@ParameterizedClass
-@MethodSource("dev.rumor.releases.Release#earlier")
-class OldDaemonIT extends EachOldRelease {
+class OldDaemonIT extends WithLastRelease {
 
     private static final String REFUSAL = "the cluster version is " + CURRENT_CLUSTER_VERSION;
 
@@ -64,11 +60,9 @@ class OldDaemonIT extends EachOldRelease {
         cluster.awaitVersion(members, CURRENT_CLUSTER_VERSION, List.of());
         String before = "before the rise";
         awaitKeys(List.of(evicted.awaitReady()), Map.of("kept", before, "changed", before, "deleted", before));
-        if (!old.version().equals("0.2")) {
-            // Later releases serve no keys before they have reached one of their seeds.
-            withKeys.awaitReady().daemon().stop();
-            withKeys.start(old, "--first");
-        }
+        // A daemon serves no keys before it has reached one of its seeds.
+        withKeys.awaitReady().daemon().stop();
+        withKeys.start(old, "--first");
         awaitKeys(List.of(withKeys.awaitReady()), Map.of("own", "old daemon", "changed", "old daemon"));
 
         members.getLast().daemon().stop();

@@ -108,7 +108,6 @@ final class OutputNames {
         request("GET /v1/status/ID", "", id);
         events(n1, "/v1/stream", "?from=start", "payload_base64", () -> {});
         request("POST /v1/broadcast", "?topic=news");
-        request("PUT /gossip", "");
         events(n1, "/v1/watch", "", "\"id\"", () -> request("POST /v1/broadcast", "?" + WAIT_FOR_ALL));
     }
 
@@ -161,7 +160,6 @@ final class OutputNames {
     }
 
     private void useHistory() {
-        await("a cluster version with messages").until(() -> !clusterVersion(n1).equals("0.2"));
         command(n1, "set", "edited", "--file=" + file("binary"), "--ttl=1h");
         command(n1, "delete", "edited");
         command(n1, "set", "edited", "1", "--message=first");
@@ -173,10 +171,6 @@ final class OutputNames {
         command(n1, "history --all", "--since=1h");
         command(n1, "history --purge", "edited", "--yes");
         run("history of a missing key", "history", "missing", "--node=" + n1.address());
-    }
-
-    private static String clusterVersion(Host host) {
-        return parse(host.get("/v1/status").body()).get("cluster_version").asString();
     }
 
     private void useImport() throws IOException {
@@ -341,13 +335,11 @@ final class OutputNames {
     /// Uses the directory of a killed node whose store is missing.
     private void useData() {
         run("consul check", "consul", "check", "--json", consulDirectory());
-        run("data downgrade in use", "data", "downgrade", "--data-dir=n1");
         try (Host lone = new Host(directory, "lone", "--data-dir=lone")) {
             lone.start(release).awaitReady();
         }
         assertThat(directory.resolve("lone/keys.db").toFile().delete()).isTrue();
         run("data accept-loss", "data", "accept-loss", "--json", "--yes", "--data-dir=lone");
-        run("data downgrade", "data", "downgrade", "--json", "--data-dir=lone");
         run("data take-over", "data", "take-over", "--json", "--data-dir=lone");
         run("data new-identity", "data", "new-identity", "other", "--json", "--data-dir=lone");
     }

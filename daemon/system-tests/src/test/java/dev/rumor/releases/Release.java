@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,7 +25,7 @@ public record Release(String version, Path launcher, Path home) {
     static final Release CURRENT = inCheckout(Checkout.ROOT, "current");
 
     /// The version to which a cluster of current daemons rises.
-    static final String CURRENT_CLUSTER_VERSION = "0.7";
+    static final String CURRENT_CLUSTER_VERSION = "0.8";
 
     /// The daemons live for seconds. The optimizing compiler would use most of their CPU time.
     private static final String JVM_OPTIONS = "-Xmx320m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
@@ -36,7 +35,7 @@ public record Release(String version, Path launcher, Path home) {
     }
 
     /// A release that `compatibility/build-releases` has built.
-    static Release of(String version) {
+    private static Release of(String version) {
         Path home = Checkout.ROOT.resolve("compatibility/target/releases").resolve(version);
         assertThat(home.resolve("commit"))
                 .withFailMessage("release %s is not built; run compatibility/build-releases %s", version, version)
@@ -44,39 +43,20 @@ public record Release(String version, Path launcher, Path home) {
         return new Release(version, home.resolve("rumor"), home);
     }
 
-    static List<Release> earlier() {
-        return versions().stream().map(Release::of).toList();
-    }
-
-    /// The newest earlier release. The others need not be built.
+    /// The release from which a cluster is upgraded one host at a time.
     public static Release last() {
-        return of(versions().getLast());
-    }
-
-    static List<Release> beforeLast() {
-        return versions().reversed().stream().skip(1).map(Release::of).toList();
-    }
-
-    /// The oldest first.
-    private static List<String> versions() {
-        return Pattern.compile("(?m)^\\uFEFF?\\h*([\\d.]+)")
+        String version = Pattern.compile("(?m)^\\uFEFF?\\h*([\\d.]+)")
                 .matcher(Checkout.read("compatibility/releases"))
                 .results()
-                .map(line -> line.group(1))
-                .toList();
+                .toList()
+                .getLast()
+                .group(1);
+        return of(version);
     }
 
-    boolean hasGrants() {
-        return !List.of("0.2", "0.3", "0.4").contains(version);
-    }
-
-    boolean isBefore06() {
-        return List.of("0.2", "0.3", "0.4", "0.5").contains(version);
-    }
-
-    /// The library `rumor-testcontainers` of an earlier release; empty before 0.6.
-    Optional<Path> testcontainersJar() {
-        return isBefore06() ? Optional.empty() : Optional.of(home.resolve("testcontainers.jar"));
+    /// The library `rumor-testcontainers`, which is not a part of the program.
+    Path testcontainersJar() {
+        return home.resolve("testcontainers.jar");
     }
 
     /// @param directory the working directory, which also receives the output

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,18 +26,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades the daemons of an earlier release one at a time, while clients of that release and of this version use
+/// Upgrades the daemons of the last release one at a time, while clients of that release and of this version use
 /// all of them.
 abstract class RollingUpgrade {
 
     static final int HOSTS = 5;
 
-    /// How long a current daemon keeps a tombstone. A daemon of 0.2 may remove it at once.
+    /// How long a daemon keeps a tombstone.
     private static final Duration REMEMBERS_DELETIONS = Duration.ofMinutes(1);
 
     private final Map<Host, List<Writer>> writers = new HashMap<>();
     private final List<Watcher> watchers = new ArrayList<>();
-    final Set<Host> hostsOf02 = new HashSet<>();
     private final Set<Host> hostsWithService = new HashSet<>();
     private final List<Program> tails = new ArrayList<>();
     Release old;
@@ -49,8 +47,8 @@ abstract class RollingUpgrade {
     @TempDir
     private Path directory;
 
-    void startCluster(String version, int size, String... options) throws IOException {
-        old = Release.of(version);
+    void startCluster(int size, String... options) throws IOException {
+        old = Release.last();
         cluster = new SecuredCluster(directory, old);
         hosts = IntStream.rangeClosed(1, size)
                 .mapToObj(k -> cluster.addHost("n" + k))
@@ -60,6 +58,7 @@ abstract class RollingUpgrade {
         hosts.forEach(host -> host.start(old, all));
         hosts.forEach(Host::awaitReady);
         cluster.awaitMembers(hosts);
+        cluster.awaitVersion(hosts, old.version(), List.of());
     }
 
     @AfterEach
@@ -70,9 +69,8 @@ abstract class RollingUpgrade {
         allWriters().forEach(Writer::close);
     }
 
-    void startClusterWithServices(String version, int size) throws IOException {
-        startCluster(version, size);
-        cluster.awaitVersion(hosts, version, List.of());
+    void startClusterWithServices(int size) throws IOException {
+        startCluster(size);
         for (Host host : hosts) {
             cluster.run(old, host, "service", "add", "web", "--port=8080");
             hostsWithService.add(host);
@@ -89,8 +87,8 @@ abstract class RollingUpgrade {
     }
 
     /// Five members hear each other directly. With `-Dupgrade.hosts=20`, reports also pass members of both releases.
-    void startClusterAndWatchAbsences(String version, int size) throws IOException {
-        startClusterWithServices(version, Integer.getInteger("upgrade.hosts", size));
+    void startClusterAndWatchAbsences(int size) throws IOException {
+        startClusterWithServices(Integer.getInteger("upgrade.hosts", size));
         absences = Optional.of(new Absences(cluster, hosts));
     }
 
@@ -128,7 +126,7 @@ abstract class RollingUpgrade {
         absences.ifPresent(Absences::assertNoneIsFalse);
     }
 
-    /// The whole upgrade from release 0.5 or later. Grants from before and during the upgrade must work after it.
+    /// The whole upgrade. Grants from before and during the upgrade must work after it.
     void upgradeWithGrants() throws IOException {
         Path before = grant(old, hosts.getFirst(), "before");
 
@@ -199,14 +197,7 @@ abstract class RollingUpgrade {
     private void restart(Host host, Release release, String... options) {
         long start = System.nanoTime();
         awaitWatchers(); // they now lack only deletions that were requested after the start
-        boolean is02 = release.version().equals("0.2");
-        if (is02) {
-            hostsOf02.add(host);
-        }
-        // Two members of 0.2 can confirm a copy that lacks a deleted key.
-        Map<Watcher, Long> resets = watchers.stream()
-                .filter(watcher -> hostsOf02.size() < 2 && Collections.disjoint(watcher.nodes(), hostsOf02))
-                .collect(Collectors.toMap(watcher -> watcher, Watcher::resets));
+        Map<Watcher, Long> resets = watchers.stream().collect(Collectors.toMap(watcher -> watcher, Watcher::resets));
 
         replaceDaemon(host, release, options);
 
@@ -215,9 +206,6 @@ abstract class RollingUpgrade {
             resets.forEach((watcher, before) -> assertThat(watcher.resets())
                     .as("resets of the watcher of %s after the restart of %s", watcher.nodes(), host)
                     .isEqualTo(before));
-        }
-        if (!is02) {
-            hostsOf02.remove(host);
         }
     }
 

@@ -12,7 +12,7 @@ class RollingUpgradeIT extends RollingUpgrade {
 
     @Test
     void aSecuredClusterIsUpgradedUnderLoadWithoutALostWriteALostGrantOrAFalseAbsence() throws IOException {
-        startClusterAndWatchAbsences(Release.last().version(), Boolean.getBoolean("test.sample") ? 3 : HOSTS);
+        startClusterAndWatchAbsences(Boolean.getBoolean("test.sample") ? 3 : HOSTS);
         upgradeWithGrants();
     }
 }

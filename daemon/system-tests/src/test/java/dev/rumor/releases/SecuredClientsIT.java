@@ -15,14 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The current client connects over TLS to real daemons, on the oldest and on the current Java.
 @NullMarked
@@ -45,33 +43,23 @@ class SecuredClientsIT {
         this.directory = directory;
     }
 
-    static Stream<Release> releases() {
-        return Stream.concat(Release.earlier().stream(), Stream.of(CURRENT));
-    }
-
-    static Stream<Arguments> authorities() {
-        return Stream.of(Release.last(), CURRENT)
-                .flatMap(release -> Stream.of("RSA", "EC", "Ed25519").map(keys -> Arguments.of(release, keys)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void aTokenConnectsToADaemonWithASecret(Release release) throws IOException {
-        try (Program _ = startWithSecret(release)) {
+    @Test
+    void aTokenConnectsToADaemonWithASecret() throws IOException {
+        try (Program _ = startWithSecret()) {
             connect(JAVA_17, TOKEN);
             connect(JAVA_25, TOKEN);
         }
     }
 
     @ParameterizedTest
-    @MethodSource("authorities")
-    void aCertificateAndATokenConnectToADaemonWithAnAuthority(Release release, String algorithm) throws Exception {
+    @ValueSource(strings = {"RSA", "EC", "Ed25519"})
+    void aCertificateAndATokenConnectToADaemonWithAnAuthority(String algorithm) throws Exception {
         TestAuthority authority = new TestAuthority(algorithm);
         Files.writeString(directory.resolve("ca"), authority.markedPem());
         authority.issue(directory.resolve("n1.pem"), "default/node/n1");
         authority.issue(directory.resolve("web.pem"), "default/client/web");
-        createToken(release, "--tls-ca=ca");
-        try (Program _ = start(release, Map.of(), "--tls-cert=n1.pem", "--tls-key=n1.pem", "--tls-ca=ca")) {
+        createToken("--tls-ca=ca");
+        try (Program _ = start(Map.of(), "--tls-cert=n1.pem", "--tls-key=n1.pem", "--tls-ca=ca")) {
             for (String java : List.of(JAVA_17, JAVA_25)) {
                 connect(java, CERTIFICATE);
                 connect(java, TOKEN);
@@ -82,7 +70,7 @@ class SecuredClientsIT {
     @Test
     void theClientAvoidsP256UnlessItsUserPrefersIt() throws IOException {
         String log = "-Xlog:class+load";
-        try (Program _ = startWithSecret(CURRENT)) {
+        try (Program _ = startWithSecret()) {
             assertThat(connect(JAVA_25, TOKEN, log)).doesNotContain(P256_TABLE);
             assertThat(connect(JAVA_25, TOKEN, log, "-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1"))
                     .contains(P256_TABLE);
@@ -95,32 +83,32 @@ class SecuredClientsIT {
     void aSecurityPolicyOfEitherSideMayForbidThePreferredAlgorithms() throws IOException {
         Files.writeString(directory.resolve("policy"), "jdk.tls.disabledAlgorithms=x25519, secp384r1, ed25519");
         String policy = "-Djava.security.properties=policy";
-        try (Program _ = startWithSecret(CURRENT)) {
+        try (Program _ = startWithSecret()) {
             connect(JAVA_25, TOKEN, policy);
         }
-        try (Program _ = start(CURRENT, Map.of("JAVA_TOOL_OPTIONS", policy), "--secret-file=secret")) {
+        try (Program _ = start(Map.of("JAVA_TOOL_OPTIONS", policy), "--secret-file=secret")) {
             connect(JAVA_25, TOKEN);
         }
     }
 
-    private Program startWithSecret(Release release) throws IOException {
-        Files.write(directory.resolve("secret"), release.run(directory, "secret"));
-        createToken(release, "--secret-file=secret");
-        return start(release, Map.of(), "--secret-file=secret");
+    private Program startWithSecret() throws IOException {
+        Files.write(directory.resolve("secret"), CURRENT.run(directory, "secret"));
+        createToken("--secret-file=secret");
+        return start(Map.of(), "--secret-file=secret");
     }
 
     /// The access file gives its rights also to a certificate with the same name.
-    private void createToken(Release release, String trust) throws IOException {
+    private void createToken(String trust) throws IOException {
         Files.write(
                 directory.resolve("token"),
-                release.run(directory, "token", "--as=web", "--allow=admin", trust, "--access-file=access"));
+                CURRENT.run(directory, "token", "--as=web", "--allow=admin", trust, "--access-file=access"));
     }
 
-    private Program start(Release release, Map<String, String> variables, String... security) {
+    private Program start(Map<String, String> variables, String... security) {
         List<String> arguments = new ArrayList<>(
                 List.of("daemon", "--name=n1", "--listen=" + address, "--data-dir=n1", "--access-file=access"));
         arguments.addAll(List.of(security));
-        Program daemon = release.start(directory, variables, arguments);
+        Program daemon = CURRENT.start(directory, variables, arguments);
         await("ready line").until(() -> !daemon.outputLines().isEmpty() || !daemon.isAlive());
         assertThat(daemon.isAlive()).as(() -> "" + daemon.errorLines()).isTrue();
         return daemon;

@@ -128,7 +128,6 @@ final class SecuredCluster implements AutoCloseable {
         }
     }
 
-    /// @param members must run release 0.3 or newer
     void awaitVersion(List<Host> members, String version, List<Host> heldBackBy) {
         for (Host host : members) {
             await("cluster version at " + host).untilAsserted(() -> {

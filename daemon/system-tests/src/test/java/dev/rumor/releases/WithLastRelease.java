@@ -15,13 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 
-/// The cluster and the checks of the tests that run once for each earlier release.
-abstract class EachOldRelease {
+/// The cluster and the checks of the tests with daemons of the last release.
+abstract class WithLastRelease {
 
-    @Parameter
-    Release old;
+    final Release old = Release.last();
 
     SecuredCluster cluster;
 
@@ -56,10 +54,6 @@ abstract class EachOldRelease {
         }
         checksums.remove(Path.of("lock"));
         return checksums;
-    }
-
-    boolean oldHasStoreAndDeployments() {
-        return !List.of("0.2", "0.3").contains(old.version());
     }
 
     void awaitKeys(List<Host> hosts, Map<String, String> keys) {
