@@ -62,6 +62,7 @@
     <jnats.version>2.27.0</jnats.version>
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <!-- 4.2.2 keeps the leading whitespace in `verbatim`, which changes the files of existing templates. Rumor uses neither
          the loaders nor the reflection that its security fixes concern. -->
@@ -373,6 +374,11 @@
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
