@@ -8,7 +8,6 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Replica;
@@ -74,7 +73,6 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
                 host.isTransient(),
                 simulation.hasSecurity(),
                 simulation.keptRemovals(),
-                !ClusterVersion.supportedBy(host.settings().software()).isBefore(ClusterVersion.V0_5),
                 true,
                 simulation.history(),
                 false);

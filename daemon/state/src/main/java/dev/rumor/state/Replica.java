@@ -21,7 +21,6 @@ import dev.rumor.state.apply.ReplicaInputs;
 import dev.rumor.state.apply.ReplicaOptions;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.apply.WriteLimits;
-import dev.rumor.state.cluster.AnnouncedRemoval;
 import dev.rumor.state.cluster.CatchUp;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.cluster.ClusterNotes;
@@ -31,7 +30,6 @@ import dev.rumor.state.cluster.Members;
 import dev.rumor.state.cluster.MemoryShortage;
 import dev.rumor.state.cluster.Retirement;
 import dev.rumor.state.cluster.ReturningValues;
-import dev.rumor.state.cluster.TombstoneRemoval;
 import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.cluster.TrimHandover;
 import dev.rumor.state.entry.Attributes;
@@ -77,7 +75,6 @@ public final class Replica {
     private final Contact contact;
     private final MemoryShortage shortage;
     private final TombstoneRetention retention;
-    private final AnnouncedRemoval announced;
     private final CatchUp catchUp;
     private final TrimHandover handover;
     private final RolloutEngine rollouts;
@@ -96,9 +93,6 @@ public final class Replica {
         ClusterNotes notes = ClusterNotes.decodeOrNew(saved.notes().cluster());
         notes = saved.map().isComplete() ? notes : notes.with(ClusterNotes.Synchronised.LOST);
         map = new StateMap(saved.map().map());
-        if (!options.keepsDeletions()) {
-            map.keepNoDeletions();
-        }
         context = new ReplicaContext(options, inputs, conditions, map);
         context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         commits = new CommitPlanner(context);
@@ -112,7 +106,6 @@ public final class Replica {
         shortage = new MemoryShortage(
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
         retention = new TombstoneRetention(context, shortage);
-        announced = new AnnouncedRemoval(context, retention, shortage, follower, records);
         handover = new TrimHandover(context, follower, commits, shortage);
         catchUp = new CatchUp(context, follower, commits, contact, shortage, handover);
         rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
@@ -390,8 +383,6 @@ public final class Replica {
             catchUp.copier().cancel();
             handover.branchFound();
             publish(map.branchFound(branch), false);
-        } else if (entry instanceof Member member) {
-            announced.stateUnwrittenKeys(member);
         }
         updateSoon();
     }
@@ -479,24 +470,22 @@ public final class Replica {
             records.repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
         }
         shortage.update(status, hasAllKeys);
-        status.members().forEach(each -> announced.stateUnwrittenKeys(each.member()));
-        removeTombstones(status, own);
+        removeTombstones(own);
         warnings.update();
         commits.update();
     }
 
-    private void removeTombstones(Status status, Origin own) {
-        TombstoneRemoval tombstones = AnnouncedRemoval.isUsedAt(status) ? announced : retention;
+    private void removeTombstones(Origin own) {
         int before = map.entries().tombstones();
         if (phase().isTooSmall()) {
-            tombstones.makeRoom(own);
+            retention.makeRoom();
             List<KeyEntry> kept = returning.waiting(own);
             if (shortage.tryAgain()) {
                 context.emit(new ReplicaEffect.Cleared());
                 publish(map.write(kept), false);
             }
         } else if (context.may(Action.MAINTAIN)) {
-            tombstones.update(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS));
+            retention.update();
         }
         if (before - map.entries().tombstones() >= StateMap.MAX_REMOVALS) {
             updateSoon();

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
@@ -18,7 +20,6 @@ import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.map.UnsavedKeys;
-import dev.rumor.state.map.WriterState;
 import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.state.sync.DeletionSync;
@@ -27,6 +28,7 @@ import dev.rumor.state.sync.SyncMessage;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /// A map, and the log of the records that this node has written.
 public final class TestNode {
@@ -35,6 +37,8 @@ public final class TestNode {
     public record Logged(StateRecordId id, long clock, StateRecord record) {}
 
     public static final Limits LIMITS = new Limits(10_000, 10 << 20, 1_000);
+
+    private static final int BUCKET_SIZE = 288;
 
     public final Origin origin;
     public StateMap map;
@@ -79,10 +83,24 @@ public final class TestNode {
 
     /// Returns the map that a node has after a commit and a restart.
     public static StateMap restart(StateMap map) {
-        RowStore store = save(map);
+        return load(save(map));
+    }
+
+    private static StateMap load(RowStore store) {
         StoredMap.Loaded loaded = new StoredMap(store).load(_ -> Long.MAX_VALUE);
         assertThat(loaded.isComplete()).isTrue();
         return new StateMap(loaded.map());
+    }
+
+    /// Returns the map as a release before 0.5 has stored it, without the deletions of its removed tombstones.
+    public static StateMap withoutDeletions(StateMap map) {
+        RowStore store = save(map);
+        store.put(RowStore.Table.NOTES, "deletions", null);
+        map.deletions()
+                .buckets()
+                .keySet()
+                .forEach(index -> store.put(RowStore.Table.NOTES, "deletions/" + index, null));
+        return load(store);
     }
 
     public Logged put(String key, String value) {
@@ -195,12 +213,29 @@ public final class TestNode {
         return changes;
     }
 
-    /// Describes the members, announces a timestamp if necessary, and removes tombstones.
-    public void removeTombstones(TestNode... members) {
-        for (TestNode each : members) {
-            events.addAll(map.setPresence(each.origin, WriterState.REACHABLE));
+    public void removeTombstones() {
+        map.removeTombstones(_ -> true);
+    }
+
+    public void forgetDeletions() {
+        forgetDeletions(map);
+    }
+
+    /// Removes the tombstones, and lets other deletions of the same time displace them from their buckets.
+    public static void forgetDeletions(StateMap map) {
+        map.removeTombstones(_ -> true);
+        for (int index : map.deletions().buckets().keySet()) {
+            Encoder full = new Encoder();
+            for (int k = 0; k < BUCKET_SIZE; k++) {
+                full.fixed(Long.MIN_VALUE + ((long) index << 48) + k)
+                        .fixed(map.removedTimestamp())
+                        .bytes(new byte[1]);
+            }
+            try {
+                map.mergeDeletions(Map.of(index, Bucket.decode(index, full.toBytes())), List.of(), map.progress());
+            } catch (InvalidStateException e) {
+                throw new AssertionError(e);
+            }
         }
-        writes.announce(origin, now).ifPresent(this::append);
-        map.removeTombstones();
     }
 }

@@ -77,16 +77,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
         commits.clear();
         keys = new StoredKeys(store, true, HISTORY, this::warn);
         ReplicaOptions options = new ReplicaOptions(
-                limits,
-                Duration.ofSeconds(30),
-                false,
-                false,
-                verifiesCopies(),
-                Removal.MAX_KEPT,
-                true,
-                true,
-                HISTORY,
-                false);
+                limits, Duration.ofSeconds(30), false, false, verifiesCopies(), Removal.MAX_KEPT, true, HISTORY, false);
         replica = new Replica(options, this, this, keys.load(limits::maxOwnMemory));
         return replica;
     }

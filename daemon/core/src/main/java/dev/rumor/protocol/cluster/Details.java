@@ -31,10 +31,6 @@ public record Details(List<String> pairs) {
     /// The member cannot write to its disk. The value is a [DiskFault#label].
     public static final String DISK = "disk";
 
-    /// The number of the last record that the member has stored in its own log. It is stated while a disk fault
-    /// prevents further ones, so that the other members know whether they have all its acknowledged writes.
-    public static final String LAST_RECORD = "last-record";
-
     /// The member has a disk fault, is too small, or still recovers from either, so routes avoid it. The value is the
     /// time since which it lacks records, in milliseconds since 1970, or 0 if it lacks none.
     public static final String BEHIND = "behind";

@@ -137,7 +137,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
-        this.disk = new DiskHealth(context, directory, logs, fetcher, presence);
+        this.disk = new DiskHealth(context, logs, fetcher, presence);
         this.receipts = new ReceiptTracker(
                 context,
                 settings,

@@ -8,7 +8,6 @@ import dev.rumor.protocol.Timed;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.origins.Directory;
 import dev.rumor.protocol.origins.Logs;
 import dev.rumor.protocol.origins.OriginLog;
 import dev.rumor.protocol.presence.Presence;
@@ -40,7 +39,6 @@ public final class DiskHealth implements Timed {
             "the disk of this node hangs: it has not finished a write for " + HANGING_CHECKS + " s");
 
     private final Context context;
-    private final Directory directory;
     private final Logs logs;
     private final Fetcher fetcher;
     private final Presence presence;
@@ -56,9 +54,8 @@ public final class DiskHealth implements Timed {
     /// Since when this node lacks records, or 0.
     private long behindMillis;
 
-    public DiskHealth(Context context, Directory directory, Logs logs, Fetcher fetcher, Presence presence) {
+    public DiskHealth(Context context, Logs logs, Fetcher fetcher, Presence presence) {
         this.context = context;
-        this.directory = directory;
         this.logs = logs;
         this.fetcher = fetcher;
         this.presence = presence;
@@ -138,17 +135,7 @@ public final class DiskHealth implements Timed {
             behindMillis = 0;
         }
         presence.setDetail(Details.DISK, fault.label());
-        boolean isStopped = !isWritable() || fault == DiskFault.HANGING;
-        presence.setDetail(Details.LAST_RECORD, isStopped ? Long.toString(lastOwnRecord()) : "");
         presence.setDetail(Details.BEHIND, faultAt == Context.NEVER ? "" : Long.toString(behindMillis));
-    }
-
-    private long lastOwnRecord() {
-        return logs.all().stream()
-                .filter(each -> directory.isOwn(each.origin()))
-                .mapToLong(each -> each.stored().number())
-                .max()
-                .orElse(0);
     }
 
     private boolean lacksRecords() {

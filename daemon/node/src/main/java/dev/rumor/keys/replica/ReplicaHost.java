@@ -104,7 +104,6 @@ final class ReplicaHost implements ReplicaInputs {
                 options.isTransient(),
                 node.isSecure(),
                 ReadableLogs.KEPT_REMOVALS,
-                true,
                 history.directory().isPresent(),
                 history.limits(),
                 history.logsChanges());

@@ -210,7 +210,7 @@ public final class HistoryHost implements AutoCloseable {
 
     public void forgetDeletions() {
         map.setPresence(ORIGIN, WriterState.REACHABLE);
-        map.removeTombstones();
+        map.removeTombstones(_ -> true);
     }
 
     /// Commits, and trims the whole log if that succeeds.

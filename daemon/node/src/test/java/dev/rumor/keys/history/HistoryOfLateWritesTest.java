@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.Revert;
+import dev.rumor.state.deletions.Bucket;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.map.StateMap;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +41,21 @@ class HistoryOfLateWritesTest {
         assertThat(host.map().find("k")).isNull();
     }
 
+    /// Other deletions of the same time fill the bucket of the key.
+    private void deleteAndForget() throws InvalidStateException {
+        deleteWithoutTombstone();
+        StateMap map = host.map();
+        int index = map.deletions().buckets().firstKey();
+        for (long k = 0; map.deletions().find("k") != null; k++) {
+            Encoder other = new Encoder()
+                    .fixed(Long.MIN_VALUE + ((long) index << 48) + k)
+                    .fixed(map.removedTimestamp())
+                    .bytes(new byte[1]);
+            map.mergeDeletions(Map.of(index, Bucket.decode(index, other.toBytes())), List.of(), map.progress());
+        }
+        host.save();
+    }
+
     private List<String> values() {
         return host.page("k").entries().stream()
                 .map(each -> each.value().text().orElse("-")
@@ -55,10 +75,9 @@ class HistoryOfLateWritesTest {
     }
 
     @Test
-    void aRestoredValueIsListedAlthoughTheKeyHasTenNewerChanges() {
-        host.map().keepNoDeletions();
+    void aRestoredValueIsListedAlthoughTheKeyHasTenNewerChanges() throws InvalidStateException {
         IntStream.range(60, 80).forEach(k -> host.write(k, "k", "v" + k));
-        deleteWithoutTombstone();
+        deleteAndForget();
         host.createLate(50, "k", "stale");
 
         assertThat(values()).startsWith("stale late");
@@ -67,12 +86,11 @@ class HistoryOfLateWritesTest {
     }
 
     @Test
-    void anOlderTombstoneInTheMapDoesNotChangeTheOrder() {
-        host.map().keepNoDeletions();
+    void anOlderTombstoneInTheMapDoesNotChangeTheOrder() throws InvalidStateException {
         host.write(1, "k", "first");
         KeyEntry first = host.map().find("k");
         host.write(2, "k", "second");
-        deleteWithoutTombstone();
+        deleteAndForget();
 
         host.map().write(List.of(first.toTombstone()));
 
@@ -114,10 +132,9 @@ class HistoryOfLateWritesTest {
     }
 
     @Test
-    void aRevertToATimeDoesNotBlameTheClocks() {
-        host.map().keepNoDeletions();
+    void aRevertToATimeDoesNotBlameTheClocks() throws InvalidStateException {
         host.write(900_000, "k", "newer");
-        deleteWithoutTombstone();
+        deleteAndForget();
         host.createLate(50, "k", "stale");
 
         assertThatThrownBy(() -> host.after(Revert.ofKey("k", Instant.ofEpochMilli(60))))

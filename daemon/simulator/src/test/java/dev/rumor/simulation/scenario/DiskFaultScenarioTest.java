@@ -9,11 +9,9 @@ import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.Sample;
 import dev.rumor.simulation.SimulatedHost;
-import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -165,23 +163,13 @@ class DiskFaultScenarioTest {
         }
     }
 
-    private static KeyCluster fullMaps(int hosts, String software) {
-        return new KeyCluster(SimulationOptions.of(hosts, 1), KeyCluster.TIGHT)
-                .install(software)
-                .start();
+    private static KeyCluster fullMaps(int hosts) {
+        return new KeyCluster(SimulationOptions.of(hosts, 1), KeyCluster.TIGHT).start();
     }
 
-    /// Release 0.4 needs the tombstone for this.
-    private static void assertRemembersDeletion(StateMap map, String software) {
-        Object remembered =
-                software.equals("0.4.0") ? map.find("a") : map.deletions().find("a");
-        assertThat(remembered).isNotNull();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", Simulation.SOFTWARE})
-    void tombstonesDoNotFillTheMapsOfTheOthers(String software) {
-        KeyCluster cluster = fullMaps(3, software);
+    @Test
+    void tombstonesDoNotFillTheMapsOfTheOthers() {
+        KeyCluster cluster = fullMaps(3);
         cluster.write(0, KeyCluster.put("old", "1"));
         cluster.run(10);
         cluster.host(1).fillDisk();
@@ -198,10 +186,9 @@ class DiskFaultScenarioTest {
         cluster.assertAllHave("old", null);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", Simulation.SOFTWARE})
-    void aDeletionIsKnownUntilTheOlderWritesOfAFaultyMemberHaveArrived(String software) {
-        KeyCluster cluster = fullMaps(2, software);
+    @Test
+    void aDeletionIsKnownUntilTheOlderWritesOfAFaultyMemberHaveArrived() {
+        KeyCluster cluster = fullMaps(2);
         cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
         cluster.run(10);
         cluster.simulation.limitBandwidth(cluster.host(1), cluster.host(0), 500_000);
@@ -217,16 +204,16 @@ class DiskFaultScenarioTest {
         cluster.run(25);
 
         assertThat(detail(cluster.host(0), cluster.host(1), Details.DISK)).isEqualTo("full");
-        assertRemembersDeletion(cluster.map(0), software);
+        assertThat(cluster.map(0).deletions().find("a")).isNotNull();
         cluster.host(1).freeDisk();
         cluster.run(60);
         cluster.assertAllHave("a", null);
     }
 
     @ParameterizedTest
-    @CsvSource({"full, 0.4.0", "hanging, 0.4.0", "full, " + Simulation.SOFTWARE, "hanging, " + Simulation.SOFTWARE})
-    void anUnfinishedWriteLosesAgainstADeletionAndKeepsNoOtherTombstone(String fault, String software) {
-        KeyCluster cluster = fullMaps(2, software);
+    @ValueSource(strings = {"full", "hanging"})
+    void anUnfinishedWriteLosesAgainstADeletionAndKeepsNoOtherTombstone(String fault) {
+        KeyCluster cluster = fullMaps(2);
         cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
         cluster.run(10);
         SimulatedHost sick = cluster.host(1);
@@ -243,12 +230,11 @@ class DiskFaultScenarioTest {
 
         assertThat(detail(cluster.host(0), sick, Details.DISK)).isEqualTo(fault);
         assertThat(cluster.map(0).find("b")).as("the other tombstone").isNull();
-        assertRemembersDeletion(cluster.map(0), software);
+        assertThat(cluster.map(0).deletions().find("a")).isNotNull();
         sick.setSyncDelay(Delay.NONE);
         sick.freeDisk();
         cluster.run(60);
         cluster.assertAllHave("a", null);
-        assertThat(detail(cluster.host(0), sick, "unwritten-keys")).isEmpty();
     }
 
     /// Each change moves the version of the entry further ahead of the clock, and the other member sees only the last.

@@ -97,7 +97,7 @@ class KeptDeletionsScenarioTest {
         cluster = KeyCluster.secured(SimulationOptions.of(3, 1), KeyCluster.ROOMY);
         cluster.write(0, Draft.delete("k"));
 
-        cluster.map(2).removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        cluster.map(2).removeTombstones(_ -> true);
         cluster.run(150);
 
         assertThat(cluster.simulation.hosts())

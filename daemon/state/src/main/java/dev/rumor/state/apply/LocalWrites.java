@@ -1,6 +1,5 @@
 package dev.rumor.state.apply;
 
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
@@ -17,7 +16,6 @@ import dev.rumor.state.map.StateMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Creates the records of this node.
@@ -133,13 +131,7 @@ public final class LocalWrites {
         }
     }
 
-    /// Returns a record that allows all members to remove their tombstones, if it is necessary. Call this in an
-    /// interval of some seconds, followed by [StateMap#removeTombstones].
-    public Optional<StateRecord> announce(Origin own, long nowMillis) {
-        return map.needsAnnouncement(own) ? Optional.of(announcement(nowMillis)) : Optional.empty();
-    }
-
-    StateRecord announcement(long nowMillis) {
+    StateRecord emptyRecord(long nowMillis) {
         return new StateRecord(nextTimestamp(nowMillis), List.of());
     }
 }

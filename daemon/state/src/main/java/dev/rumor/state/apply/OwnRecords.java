@@ -25,9 +25,6 @@ public final class OwnRecords {
     /// By timestamp.
     private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
 
-    /// The first of these timestamps at the last announcement, or 0.
-    private long oldestUnapplied;
-
     /// The last of these timestamps when the node got its origin, or 0.
     private long lastOfFormerOrigin;
 
@@ -59,7 +56,7 @@ public final class OwnRecords {
     /// finished. Call this regularly, because the node can reject that one.
     public void followFormerRecords() {
         if (!unapplied.isEmpty() && unapplied.lastKey() <= lastOfFormerOrigin) {
-            append(writes.announcement(time.getAsLong()));
+            append(writes.emptyRecord(time.getAsLong()));
         }
     }
 
@@ -123,14 +120,6 @@ public final class OwnRecords {
         return writes.isWriting(key);
     }
 
-    /// The keys of all records that the map has not applied yet.
-    public List<String> writingKeys() {
-        return unapplied.values().stream()
-                .flatMap(record -> record.changes().stream())
-                .map(change -> change.key())
-                .toList();
-    }
-
     /// The record was not written to the log.
     public void rejected(StateRecord record) {
         awaited.remove(record.timestamp());
@@ -146,20 +135,5 @@ public final class OwnRecords {
         applied.values().forEach(writes::finish);
         awaited.removeIf(applied::containsKey);
         applied.clear();
-    }
-
-    /// Lets the members remove their tombstones. Does nothing while a record with a later timestamp is on its way.
-    /// If the oldest one has not arrived since the last call, it was lost.
-    public void announce(Origin own) {
-        long oldest = unapplied.isEmpty() ? 0 : unapplied.firstKey();
-        if (oldest == 0 || oldest == oldestUnapplied) {
-            writes.announce(own, time.getAsLong()).ifPresent(this::append);
-        }
-        oldestUnapplied = oldest;
-    }
-
-    /// Like [#announce], for a map that sees neither the tombstones of the others nor this record.
-    public void announceAlways() {
-        context.emit(new ReplicaEffect.Append(writes.announcement(time.getAsLong())));
     }
 }

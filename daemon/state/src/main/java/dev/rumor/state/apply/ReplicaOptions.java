@@ -14,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /// @param verifiesCopies whether a second member must confirm a copied map. This requires that the names of members
 ///     are authenticated
 /// @param keptRemovals the map keeps the progress of this many removed origins, and of those that have a log
-/// @param keepsDeletions false only in the models of the releases before 0.5
 /// @param isDurable whether the store survives a restart. Otherwise, it holds only the history
 /// @param reportsRecords whether the host needs [ReplicaEffect.Applied]
 @NullMarked
@@ -25,7 +24,6 @@ public record ReplicaOptions(
         boolean isTransient,
         boolean verifiesCopies,
         int keptRemovals,
-        boolean keepsDeletions,
         boolean isDurable,
         StoredHistory.Options history,
         boolean reportsRecords) {}

@@ -1,7 +1,5 @@
 package dev.rumor.state.cluster;
 
-import dev.rumor.protocol.Status;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Entries;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /// Decides when a tombstone becomes a [dev.rumor.state.deletions.Deletion]. That still wins against older writes, so
 /// no node waits for another one. But only a tombstone has the name of its key, which a watcher needs to resume.
 @NullMarked
-public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage) implements TombstoneRemoval {
+public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage) {
 
     /// The newest tombstones remain while there is room.
     public static final int KEPT = 10_000;
@@ -24,15 +22,21 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
     /// How long the others remain, so that a watcher that reconnects gets the deletion and no reset.
     private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
 
-    @Override
-    public void update(Status status, Origin own, long update) {
-        remove(_ -> true, Long.MAX_VALUE);
+    /// Call this every few seconds while the map is complete.
+    public void update() {
+        StateMap map = context.map();
+        Predicate<KeyEntry> isRemovable = tombstone -> !mayBeUndone(tombstone);
+        boolean hasRoom = hasRoom();
+        if (!hasRoom) {
+            map.removeTombstones(context.nanos(), 0, 0, isRemovable.and(map::hasPredecessorsOf));
+        }
+        map.removeTombstones(context.nanos(), RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable);
     }
 
-    @Override
-    public void makeRoom(Origin own) {
+    /// Replaces [#update] while this node is too small for its keys.
+    public void makeRoom() {
         if (!context.phase().isUnloaded()) {
-            context.map().removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+            context.map().removeTombstones(_ -> true);
         }
     }
 
@@ -40,25 +44,13 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
     /// [#update] frees it, and must not count as too small for that.
     public void recordsApplied(LogFollower follower) {
         int before = context.map().entries().tombstones();
-        boolean isCrowded = before > StateMap.MAX_REMOVALS + KEPT && !usesLessThan(2);
-        if ((isCrowded || follower.missingMemory() > 0 && before > 0) && !AnnouncedRemoval.isUsedAt(context.status())) {
-            context.map().removeTombstones(0, 0, 0, tombstone -> !mayBeUndone(tombstone), Long.MAX_VALUE);
+        boolean isCrowded = before > StateMap.MAX_REMOVALS + KEPT && !hasRoom();
+        if (isCrowded || follower.missingMemory() > 0 && before > 0) {
+            context.map().removeTombstones(tombstone -> !mayBeUndone(tombstone));
             if (context.map().entries().tombstones() < before) {
                 follower.readNext();
             }
         }
-    }
-
-    /// @param keepFrom the tombstones from this timestamp on remain
-    void remove(Predicate<KeyEntry> condition, long keepFrom) {
-        StateMap map = context.map();
-        Predicate<KeyEntry> isRemovable = condition.and(tombstone -> !mayBeUndone(tombstone));
-        boolean hasRoom = usesLessThan(2);
-        if (!hasRoom) {
-
-            map.removeTombstones(context.nanos(), 0, 0, isRemovable.and(map::hasPredecessorsOf), keepFrom);
-        }
-        map.removeTombstones(context.nanos(), RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable, keepFrom);
     }
 
     /// A late abort restores a key that its rollout has deleted. Only the tombstone shows that no client has
@@ -68,11 +60,11 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
         return rank != null && context.map().entries().getVisible(RolloutKeys.definition(rank.rollout())) != null;
     }
 
-    /// Whether the map is smaller than all limits, divided by this number.
-    boolean usesLessThan(int divisor) {
+    /// Whether the map uses less than half of each limit.
+    private boolean hasRoom() {
         Entries entries = context.map().entries();
-        return entries.size() < context.limits().maxKeys() / divisor
-                && entries.cost() < context.limits().maxBytes() / divisor
-                && shortage.hasRoomFor(divisor);
+        return entries.size() < context.limits().maxKeys() / 2
+                && entries.cost() < context.limits().maxBytes() / 2
+                && shortage.hasRoomFor(2);
     }
 }

@@ -8,7 +8,6 @@
 /// | [Members], [ReturningValues], [Retirement] | end and restore the values of members, and forget old origins |
 /// | [MemoryShortage], [TrimHandover] | the rules for a member that is too small for the keys |
 /// | [TombstoneRetention] | decides when a tombstone leaves the map |
-/// | [AnnouncedRemoval], [UnwrittenKeys] | the same before the cluster version 0.5; a first reading can skip them |
 /// | [DeletionWarnings] | reports forgotten deletions, and the writes that may have restored a key |
 ///
 /// A member that is too small never replaces its saved keys with a part of them. It trims records that it has not

@@ -122,11 +122,6 @@ final class EntryIndex {
         return new ViewSummary(timestamp, permanentHash, temporaryHash, nextExpiry(), oldest, whileUpTags);
     }
 
-    /// The timestamp of the newest tombstone, or 0.
-    long newestTombstone() {
-        return tombstones.isEmpty() ? 0 : tombstones.lastKey().timestamp();
-    }
-
     /// The lowest timestamp that at most this many tombstones exceed.
     long beforeNewestTombstones(int count) {
         return tombstones.size() <= count

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides from the time and from the states of the writers whether a value is visible, hidden or deleted.
@@ -73,19 +72,6 @@ public final class LifetimeRules {
                 .filter(each -> each.getValue() == WriterState.COMPLETE)
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /// No known writer can send a write before this timestamp any more.
-    ///
-    /// @param applied returns the timestamp of the last applied record of a writer
-    long completeTimestamp(ToLongFunction<Origin> applied) {
-        long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
-        for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
-            if (each.getValue() != WriterState.COMPLETE) {
-                complete = Math.min(complete, applied.applyAsLong(each.getKey()));
-            }
-        }
-        return complete;
     }
 
     /// These values do not end when their writer is removed, see [ReturningValues].

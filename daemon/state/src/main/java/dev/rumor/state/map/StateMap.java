@@ -7,7 +7,6 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.deletions.Deletions;
-import dev.rumor.state.deletions.Horizon;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.Format;
@@ -29,7 +28,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,7 +54,6 @@ public final class StateMap implements CopyTarget {
     /// The origins of the map whose deletions were merged last. A copy brings their progress only at its end.
     private Set<Origin> copiedOrigins = new TreeSet<>();
 
-    private boolean keepsDeletions = true;
     private EntryIndex index = new EntryIndex();
     private final ProgressTable progress = new ProgressTable(new TreeMap<>(), ForgottenOrigins.NONE);
     private final LifetimeRules lifetimes = new LifetimeRules();
@@ -75,9 +72,6 @@ public final class StateMap implements CopyTarget {
 
     /// The highest timestamp of a tombstone that was removed, or 0.
     private long removedTimestamp;
-
-    /// See [#tombstoneReported].
-    private long reportedTimestamp;
 
     /// Whether a comparison has deleted a value since the last [#advance(MapProgress)]. Its tombstone has the id of
     /// the value, and not that of the deletion.
@@ -119,12 +113,6 @@ public final class StateMap implements CopyTarget {
         progress.merge(applied.forgotten());
         deletions = saved.deletions();
         removedTimestamp = Math.max(applied.removedTimestamp(), deletions.newest());
-    }
-
-    /// Lets the map keep nothing of a removed tombstone. Simulations use this for the releases before 0.5.
-    public void keepNoDeletions() {
-        keepsDeletions = false;
-        setDeletions(Deletions.NONE.with(Horizon.at(removedTimestamp)));
     }
 
     // --- for all threads
@@ -525,38 +513,15 @@ public final class StateMap implements CopyTarget {
 
     // --- tombstones
 
-    /// Whether other members wait for a later timestamp of this node before they remove a tombstone. They can
-    /// still have tombstones that do not exist here any more.
-    public boolean needsAnnouncement(Origin own) {
-        long newest = Math.max(index.newestTombstone(), Math.max(removedTimestamp, reportedTimestamp));
-        return newest > 0 && newest >= progress.of(own).timestamp();
-    }
-
-    /// Another member has a tombstone that this map lacks. The member may lie, so a report causes at most one
-    /// announcement.
-    public void tombstoneReported(long timestamp) {
-        reportedTimestamp = Math.max(reportedTimestamp, Math.min(timestamp, Math.max(1, latestTimestamp)));
-    }
-
     /// Another member has removed its tombstones up to this timestamp, and each comparison differs until this map does
     /// the same. This needs no confirmation, because the deletions remain.
     public void followRemovals(long timestamp) {
         removedTimestamp = Math.max(removedTimestamp, Math.min(timestamp, latestTimestamp));
     }
 
-    /// No known writer can send a write before this timestamp any more.
-    ///
-    /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
-    /// removed members, until all members have received the same records of them.
-    ///
-    /// @param announced the timestamp up to which the map has all writes of an origin
-    public long completeTimestamp(ToLongFunction<Origin> announced) {
-        return lifetimes.completeTimestamp(announced);
-    }
-
-    /// Removes the tombstones for which no older write of a known writer can arrive.
-    public void removeTombstones() {
-        removeTombstones(0, 0, 0, any -> true, completeTimestamp(this::timestamp));
+    /// Like [#removeTombstones(long, long, int, Predicate)], without a delay.
+    public void removeTombstones(Predicate<KeyEntry> isRemovable) {
+        removeTombstones(0, 0, 0, isRemovable);
     }
 
     /// Replaces up to [#MAX_REMOVALS] tombstones with [Deletions], the oldest first.
@@ -565,11 +530,9 @@ public final class StateMap implements CopyTarget {
     /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
     /// @param keepCount how many of the newest tombstones remain even after that time
     /// @param isRemovable a further condition
-    /// @param keepFrom the tombstones from this timestamp on remain
-    public void removeTombstones(
-            long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable, long keepFrom) {
+    public void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
         // If another member has removed newer tombstones, the older ones would make each comparison differ.
-        long before = Math.min(keepFrom, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
+        long before = Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1;
         Update update = new Update();
         List<KeyEntry> certain = new ArrayList<>();
         List<KeyEntry> removable = index.removableTombstones(before, nanos, keepNanos)
@@ -591,7 +554,7 @@ public final class StateMap implements CopyTarget {
                 certain.add(tombstone);
             }
         }
-        setDeletions(keepsDeletions ? deletions.withTombstones(certain) : deletions.with(Horizon.at(removedTimestamp)));
+        setDeletions(deletions.withTombstones(certain));
         update.publish();
     }
 
@@ -724,7 +687,7 @@ public final class StateMap implements CopyTarget {
         }
         hasCopiedDeletion = false;
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
-        setDeletions(deletions.with(keepsDeletions ? other.horizon() : Horizon.at(removedTimestamp)));
+        setDeletions(deletions.with(other.horizon()));
     }
 
     /// The log of an origin has two continuations. A watcher that has come from another node can have the values of

@@ -144,7 +144,7 @@ public final class Copier {
             return false;
         }
         long before = memory();
-        SyncMessage next = sync.received(context.options().keepsDeletions() ? answer : answer.withoutHorizon(), events);
+        SyncMessage next = sync.received(answer, events);
         if (memory()
                 > Math.max(before, context.limits().withDerived(derivedMemory()).maxMemory())) {
             stopForMemory();

@@ -111,8 +111,8 @@ public final class CopyVerifier {
         }
     }
 
-    /// A map that has skipped the last record of a member lacks its timestamp, and would keep newer tombstones until
-    /// the member writes again. The member needs no confirmation for its own timestamp.
+    /// A map that has skipped the last record of a member lacks its timestamp. The member needs no confirmation for
+    /// its own timestamp.
     private void takeOwnTimestamp(ReportedMap reported) {
         reported.progress().origins().forEach((origin, progress) -> {
             if (origin.name().equals(reported.member()) && progress.number() == map.applied(origin)) {
@@ -175,9 +175,7 @@ public final class CopyVerifier {
         for (String key : reported.differingKeys()) {
             KeyEntry own = map.find(key);
             KeyEntry theirs = reported.entries().get(key);
-            if (own == null && theirs != null && theirs.isTombstone()) {
-                map.tombstoneReported(theirs.timestamp());
-            } else if (MapAgreement.isNewer(own, theirs)
+            if (MapAgreement.isNewer(own, theirs)
                     && (own.id().number() > follower.available(own.writer()) || willNotGet(reported, own, members))
                     && !hasRemoved(reported, own)) {
                 suspect(own);

@@ -43,11 +43,6 @@ public sealed interface SyncMessage {
     record Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing)
             implements SyncMessage {
 
-        /// The part that the releases before 0.5 read.
-        public Answer withoutHorizon() {
-            return progress == null ? this : with(Horizon.at(progress.removedTimestamp()));
-        }
-
         private Answer with(Horizon horizon) {
             return new Answer(number, progress.with(horizon), contents, differing);
         }

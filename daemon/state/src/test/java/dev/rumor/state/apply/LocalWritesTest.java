@@ -82,7 +82,7 @@ class LocalWritesTest {
         a.syncFrom(b);
 
         b.delete("other");
-        b.removeTombstones(b);
+        b.removeTombstones();
         b.receiveAll(a);
         a.syncFrom(b);
         b.syncFrom(a);

@@ -73,7 +73,7 @@ class ClusterClockTest {
 
     private ClusterClock linkedClock() {
         ReplicaOptions options = new ReplicaOptions(
-                TestNode.LIMITS, Duration.ZERO, false, false, false, 1, true, true, TestReplicaHost.HISTORY, false);
+                TestNode.LIMITS, Duration.ZERO, false, false, false, 1, true, TestReplicaHost.HISTORY, false);
         ClusterClock clock =
                 new ClusterClock(new ReplicaContext(options, host, null, new StateMap()), ClusterNotes.NEW);
         for (int link = 0; link < PEERS; link++) {

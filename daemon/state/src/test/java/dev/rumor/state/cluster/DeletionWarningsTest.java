@@ -74,10 +74,9 @@ class DeletionWarningsTest {
     private static StateMap upgraded() {
         TestNode node = new TestNode("old");
         node.now = START;
-        node.map.keepNoDeletions();
         node.delete("k");
-        node.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
-        return node.map;
+        node.removeTombstones();
+        return TestNode.withoutDeletions(node.map);
     }
 
     /// A map that has dropped a deletion of this age. All its deleted keys belong to one bucket.

@@ -89,11 +89,10 @@ public class CursorTest {
 
     @Test
     void a_watcher_of_a_late_write_is_reset_where_its_key_is_deleted() {
-        a.map.keepNoDeletions();
         TestNode.Logged late = c.put("key", "1");
         a.now += 1;
         a.delete("key");
-        a.removeTombstones(a);
+        a.forgetDeletions();
         a.receive(late);
         assertThat(a.get("key")).isEqualTo("1");
         Watcher watcher = Watcher.of(a.map);
@@ -130,7 +129,7 @@ public class CursorTest {
         a.map.expire(ExpiryTime.confirmed(5_000));
         watcher.assertResumesAt(a.map);
 
-        a.removeTombstones(a);
+        a.removeTombstones();
         b.syncFrom(a);
         watcher.assertIsResetAt(a.map);
         watcher.assertIsResetAt(restart(a.map));
@@ -144,7 +143,7 @@ public class CursorTest {
         a.map.setPresence(c.origin, WriterState.COMPLETE);
         watcher.assertResumesAt(a.map);
 
-        a.removeTombstones(a);
+        a.removeTombstones();
         b.map.setPresence(c.origin, WriterState.REACHABLE);
         b.syncFrom(a);
         watcher.assertIsResetAt(a.map);
@@ -160,7 +159,7 @@ public class CursorTest {
         a.map.expire(ExpiryTime.confirmed(5_000));
         a.map.setPresence(c.origin, WriterState.COMPLETE);
         Watcher watcher = Watcher.of(a.map);
-        a.removeTombstones(a);
+        a.removeTombstones();
         a.write(put("new", Lifetime.until(9_000)));
         assertThat(a.map.entries().size()).isEqualTo(3);
         watcher.assertResumesAt(a.map);
@@ -170,7 +169,7 @@ public class CursorTest {
     void unchanged_values_with_a_lifetime_need_no_reset_after_a_restart() throws InvalidStateException {
         a.write(put("long", Lifetime.until(9_000)));
         a.delete("other");
-        a.removeTombstones(a);
+        a.removeTombstones();
         Watcher watcher = Watcher.of(a.map);
         a.put("new", "1");
         watcher.assertResumesAt(restart(a.map));
@@ -180,7 +179,7 @@ public class CursorTest {
     void changed_values_with_a_lifetime_need_no_reset_after_a_restart_in_version_0_3() throws InvalidStateException {
         a.write(put("long", Lifetime.until(9_000)));
         a.delete("other");
-        a.removeTombstones(a);
+        a.removeTombstones();
         Watcher watcher = Watcher.of(a.map);
         a.write(put("new", Lifetime.until(6_000)));
         assertThat(a.map.snapshot().unlogged().encode(a.map.progress())).isEmpty();
@@ -188,7 +187,7 @@ public class CursorTest {
         a.map.setClusterVersion(ClusterVersion.V0_3);
         watcher.assertResumesAt(restart(restart(a.map)));
         a.map.expire(ExpiryTime.confirmed(9_000));
-        a.removeTombstones(a);
+        a.removeTombstones();
         watcher.assertIsResetAt(restart(a.map));
     }
 
@@ -199,7 +198,7 @@ public class CursorTest {
         a.put("new", "1");
         a.map.expire(ExpiryTime.confirmed(5_000));
         old.assertResumesAt(a.map);
-        a.removeTombstones(a);
+        a.removeTombstones();
         old.assertIsResetAt(a.map);
     }
 
@@ -243,7 +242,7 @@ public class CursorTest {
         b.receive(a.put("k", "1"));
         Watcher watcher = Watcher.of(b.map);
         a.delete("k");
-        a.removeTombstones(a);
+        a.removeTombstones();
         copyInPart(a, b);
         b.put("other", "1");
         watcher.assertResumesAt(b.map);
@@ -259,7 +258,7 @@ public class CursorTest {
         a.delete("z");
         a.put("later", "1");
         MapSync sync = new MapSync(b.map, 1);
-        for (SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones(a)) {
+        for (SyncMessage next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones()) {
             next = TestNode.exchange(sync, next, a.map, b.events);
         }
         assertThat(b.map.find("z")).isNull();

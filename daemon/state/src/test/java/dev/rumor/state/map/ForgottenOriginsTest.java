@@ -8,6 +8,7 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.map.CursorTest.Watcher;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,8 @@ class ForgottenOriginsTest {
         deleter.now += 1_000;
         deleter.delete("deleted");
         a.receiveAll(writer, deleter);
-        a.removeTombstones(a);
+        a.append(new StateRecord(a.map.latestTimestamp() + 1, List.of()));
+        a.removeTombstones();
         a.map.forget(List.of(writer.origin, deleter.origin));
         assertThat(a.map.find("deleted")).isNull();
         assertThat(a.map.versionVector()).containsOnlyKeys(a.origin);

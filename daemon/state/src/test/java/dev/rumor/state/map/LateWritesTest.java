@@ -18,11 +18,10 @@ class LateWritesTest {
     void receiveALateWrite() {
         TestNode.Logged late = new TestNode("c").put("k", "late");
         member.map.setClusterVersion(ClusterVersion.V0_3);
-        member.map.keepNoDeletions();
         member.now += 1_000;
         absent.receive(member.put("k", "deleted"), late);
         member.delete("k");
-        member.removeTombstones(member);
+        member.forgetDeletions();
         member.receive(late);
         assertThat(member.get("k")).isEqualTo("late");
     }
@@ -40,7 +39,7 @@ class LateWritesTest {
         member.syncFrom(absent);
         assertThat(member.get("k")).isNull();
 
-        member.removeTombstones(member);
+        member.forgetDeletions();
         absent.syncFrom(member);
         assertThat(absent.get("k")).isNull();
     }

@@ -3,14 +3,12 @@ package dev.rumor.state.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.cluster.AnnouncedRemoval;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.Writes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -43,21 +41,5 @@ class ManyWritersTest {
             assertThat(difference.removed()).hasSize(2);
             assertThat(difference.changed()).hasSize(4).containsKeys(writer, MEMBERS.get(8));
         });
-    }
-
-    @Test
-    void theMembersOfALargeClusterAnnounceInTurns() {
-        List<Origin> announced = new ArrayList<>();
-        for (long update = -25; update < 25; update++) {
-            long now = update;
-            List<Origin> turn = MEMBERS.stream()
-                    .filter(each -> AnnouncedRemoval.hasTurn(each, MEMBERS.size(), now))
-                    .toList();
-            assertThat(turn).hasSizeLessThan(150);
-            assertThat(AnnouncedRemoval.hasTurn(MEMBERS.getFirst(), 100, now)).isTrue();
-            announced.addAll(turn);
-        }
-        assertThat(announced).hasSameSizeAs(MEMBERS);
-        assertThat(Set.copyOf(announced)).hasSameSizeAs(MEMBERS);
     }
 }

@@ -77,7 +77,7 @@ class RepairsTest {
         b.receive(a.put("key", "first"));
         TestNode.Logged second = a.put("key", "second");
         a.delete("key");
-        a.removeTombstones(a);
+        a.removeTombstones();
 
         b.syncFrom(a);
 

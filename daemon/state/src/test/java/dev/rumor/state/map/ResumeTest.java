@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A key is deleted while a watcher is disconnected. The other members remove tombstones at once, as 0.2 does.
+/// A key is deleted while a watcher is disconnected. The other members remove tombstones at once.
 class ResumeTest {
 
     private final TestNode writer = new TestNode("writer");
@@ -106,17 +106,11 @@ class ResumeTest {
         cursor = own.map.versionVector();
     }
 
-    /// All members then send a later timestamp, so the tombstone is removable.
     private void deleteEverywhere() {
         writer.delete("key");
-        for (int round = 0; round < 2; round++) {
-            for (TestNode node : members) {
-                node.receiveAll(writer, other, own);
-                node.writes.announce(node.origin, node.now).ifPresent(node::append);
-            }
-        }
-        writer.removeTombstones(writer, other, own);
-        other.removeTombstones(writer, other, own);
+        members.forEach(node -> node.receiveAll(writer));
+        writer.removeTombstones();
+        other.removeTombstones();
         assertThat(writer.map.find("key")).isNull();
     }
 
@@ -208,7 +202,7 @@ class ResumeTest {
     @ValueSource(booleans = {false, true})
     void a_deletion_that_was_copied_without_its_tombstone_needs_a_reset(boolean isSkipped) {
         writer.delete("key");
-        writer.removeTombstones(writer);
+        writer.removeTombstones();
         if (isSkipped) {
             own.map.skip(writer.origin, writer.map.applied(writer.origin));
         }

@@ -120,19 +120,12 @@ final class SimulatedCluster {
         }
 
         void removeTombstones() {
-            if (keepsDeletions) {
-                map.removeTombstones(0, 0, 0, map::hasPredecessorsOf, Long.MAX_VALUE);
-            } else {
-                map.keepNoDeletions();
-                writes.announce(origin, now()).ifPresent(unwritten::add);
-                map.removeTombstones();
-            }
+            map.removeTombstones(map::hasPredecessorsOf);
         }
     }
 
     private final Random random;
     private final int keys;
-    private final boolean keepsDeletions;
     private final TreeMap<Origin, List<Logged>> logs = new TreeMap<>();
     private final List<Node> members = new ArrayList<>();
     private final List<Node> removed = new ArrayList<>();
@@ -148,9 +141,7 @@ final class SimulatedCluster {
     private long time = 100 * HOUR;
     private int lastOrigin;
 
-    /// @param keepsDeletions false for the rules of the releases before 0.5
-    SimulatedCluster(long seed, boolean keepsDeletions) {
-        this.keepsDeletions = keepsDeletions;
+    SimulatedCluster(long seed) {
         random = new Random(seed);
         keys = 1 + random.nextInt(4);
         int size = 2 + random.nextInt(3);
@@ -336,9 +327,7 @@ final class SimulatedCluster {
             }
             describeMembers();
         }
-        if (keepsDeletions) {
-            members.forEach(node -> node.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
-        }
+        members.forEach(node -> node.map.removeTombstones(_ -> true));
     }
 
     void checkResult() {

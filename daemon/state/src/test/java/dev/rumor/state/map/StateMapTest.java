@@ -218,88 +218,27 @@ class StateMapTest {
         assertThat(a.conflicts()).containsExactly("1 < null");
     }
 
-    /// A deletes a key. B has written it before, but cannot reach C. A tombstone that C removes now would be
-    /// missing when the write of B arrives.
+    /// A deletes a key. B has written it before, but reaches C only after C has removed the tombstone.
     @Test
-    void a_tombstone_remains_until_all_older_writes_have_arrived() {
+    void an_older_write_loses_against_a_removed_tombstone() {
         Logged older = b.put("k", "1");
         a.now += 1;
-        Logged delete = a.delete("k");
-        b.receive(delete);
-        c.receive(delete);
-        for (int k = 0; k < 3; k++) {
-            a.removeTombstones(a, b, c);
-            b.removeTombstones(a, b, c);
-            c.receiveAll(a);
-            c.removeTombstones(a, b, c);
-        }
-        assertThat(c.map.find("k")).isNotNull();
+        c.receive(a.delete("k"));
+        c.removeTombstones();
+        assertThat(c.map.find("k")).isNull();
         c.receive(older);
         assertThat(c.get("k")).isNull();
-        c.receiveAll(b);
-        c.map.removeTombstones();
-        assertThat(c.map.find("k")).isNull();
-    }
-
-    @Test
-    void members_announce_a_timestamp_only_while_there_are_tombstones() {
-        b.receive(a.put("k", "1"));
-        a.removeTombstones(a, b);
-        assertThat(a.log).hasSize(1);
-        b.receive(a.delete("k"));
-        for (int k = 0; k < 3; k++) {
-            a.removeTombstones(a, b);
-            b.removeTombstones(a, b);
-            a.receiveAll(b);
-            b.receiveAll(a);
-        }
-        assertThat(a.log).hasSize(3);
-        assertThat(b.log).hasSize(1);
-        assertThat(a.map.find("k")).isNull();
-        assertThat(b.map.find("k")).isNull();
-    }
-
-    /// The snapshot of A does not contain the tombstone that B still has.
-    @Test
-    void a_new_member_announces_a_timestamp_if_there_were_tombstones() {
-        a.delete("k");
-        a.removeTombstones(a);
-        assertThat(a.map.find("k")).isNull();
-        c.removeTombstones(a, c);
-        assertThat(c.log).isEmpty();
-        c.syncFrom(a);
-        c.removeTombstones(a, c);
-        c.removeTombstones(a, c);
-        assertThat(c.log).hasSize(1);
     }
 
     @Test
     void a_key_can_be_written_again_after_its_tombstone_was_removed() {
         a.delete("k");
         b.receiveAll(a);
-        a.removeTombstones(a);
+        a.removeTombstones();
         assertThat(a.map.find("k")).isNull();
         b.receive(a.put("k", "new"));
         assertThat(b.get("k")).isEqualTo("new");
         assertThat(b.conflicts()).isEmpty();
-    }
-
-    @Test
-    void the_records_of_a_removed_member_must_be_complete_before_tombstones_are_removed() {
-        a.map.setPresence(b.origin, WriterState.REMOVED);
-        a.delete("k");
-        a.removeTombstones(a);
-        assertThat(a.map.find("k")).isNotNull();
-        a.map.setPresence(b.origin, WriterState.COMPLETE);
-        a.map.removeTombstones();
-        assertThat(a.map.find("k")).isNull();
-    }
-
-    @Test
-    void tombstones_remain_while_the_members_are_unknown() {
-        a.delete("k");
-        a.map.removeTombstones();
-        assertThat(a.map.find("k")).isNotNull();
     }
 
     // --- cursors
@@ -324,7 +263,7 @@ class StateMapTest {
         SortedMap<Origin, Long> before = a.map.versionVector();
         a.delete("k");
         SortedMap<Origin, Long> after = a.map.versionVector();
-        a.removeTombstones(a);
+        a.removeTombstones();
         assertThat(a.map.snapshot().canResume(before)).isFalse();
         assertThat(a.map.snapshot().canResume(after)).isTrue();
     }

@@ -1,19 +1,17 @@
 package dev.rumor.state.map;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /// Runs many random clusters and compares their maps with all writes.
 class StateModelTest {
 
     private static final int SEEDS = Integer.getInteger("state.seeds", 3_000);
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void all_maps_become_equal_and_no_write_is_lost_silently(boolean keepsDeletions) {
+    @Test
+    void all_maps_become_equal_and_no_write_is_lost_silently() {
         for (int seed = 0; seed < SEEDS; seed++) {
             try {
-                SimulatedCluster cluster = new SimulatedCluster(seed, keepsDeletions);
+                SimulatedCluster cluster = new SimulatedCluster(seed);
                 cluster.run(50 + seed % 200);
                 cluster.settle();
                 cluster.checkResult();

@@ -87,7 +87,7 @@ final class Search {
     /// The successors of a state share all nodes but one with it.
     private final Map<SearchNode, String> identities = new IdentityHashMap<>();
 
-    /// @param keepsDeletions false for the rules of the releases before 0.5
+    /// @param keepsDeletions false if each removed tombstone exceeds the limit of the deletions
     Search(Fault fault, int writes, boolean keepsDeletions) {
         this.fault = fault;
         this.writes = writes;
@@ -131,15 +131,11 @@ final class Search {
 
     private void addSteps(State state, SearchNode node, SearchNode other) {
         StateMap map = node.open();
-        long written =
-                state.records.stream().filter(each -> !each.changes().isEmpty()).count();
+        int written = state.records.size();
         if (written < writes) {
             add(state.write(node, change(map, "x", new byte[] {(byte) written}), "sets x"));
             add(state.write(node, change(map, "x", null), "deletes x"));
             add(state.write(node, change(map, "y", null), "deletes y"));
-        }
-        if (!keepsDeletions && state.records.size() - written < 2 && map.needsAnnouncement(node.own())) {
-            add(state.write(node, List.of(), "announces"));
         }
         other.logs().keySet().forEach(origin -> add(state.with(node.fetch(other, origin), "fetches " + origin)));
         add(state.with(node.compare(other), "compares"));

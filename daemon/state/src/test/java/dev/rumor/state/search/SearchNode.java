@@ -35,9 +35,6 @@ record SearchNode(
 
     StateMap open() {
         StateMap opened = new StateMap(map);
-        if (!keepsDeletions) {
-            opened.keepNoDeletions();
-        }
         members.forEach(member -> opened.setPresence(member, WriterState.REACHABLE));
         return opened;
     }
@@ -116,10 +113,7 @@ record SearchNode(
     }
 
     SearchNode removeTombstones() {
-        return changed(
-                keepsDeletions
-                        ? opened -> opened.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE)
-                        : StateMap::removeTombstones);
+        return changed(keepsDeletions ? opened -> opened.removeTombstones(_ -> true) : TestNode::forgetDeletions);
     }
 
     /// Moves the own continuation of the log of [#A] to a branch, if the other node has another one.

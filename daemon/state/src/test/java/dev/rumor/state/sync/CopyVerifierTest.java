@@ -172,7 +172,7 @@ class CopyVerifierTest {
         TestNode impostor = new TestNode("writer");
         impostor.now += 1_000;
         attacker.receive(impostor.delete("key"));
-        attacker.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        attacker.map.removeTombstones(_ -> true);
         connect(writer, honest, attacker);
         runSeconds(100);
         assertThat(victim.takeChanges()).containsExactly("key: null -> true");
@@ -182,7 +182,7 @@ class CopyVerifierTest {
     @Test
     void theDeletionsOfAnUnconfirmedCopyFollowWithASecondMember() {
         honest.receive(writer.delete("other"));
-        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
+        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(_ -> true));
         trim(writer);
         connect(writer);
         runSeconds(60);
@@ -199,7 +199,7 @@ class CopyVerifierTest {
     void theLogDoesNotRestoreAValueThatTheSourceOfAnUnconfirmedCopyHasDeleted() {
         TestNode.Logged value = writer.put("other", "deleted");
         writer.delete("other");
-        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        writer.map.removeTombstones(_ -> true);
         untrimmed = new LoggedRecord(
                 value.id().number(), value.clock(), value.record().encode());
         trim(writer);
@@ -215,7 +215,7 @@ class CopyVerifierTest {
         victim.receive(honest.put("other", "unseen"));
         writer.now += 1_000;
         writer.delete("other");
-        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        writer.map.removeTombstones(_ -> true);
         writer.map.giveUp(honest.origin, honest.map.applied(honest.origin));
         trim(writer);
 
@@ -230,7 +230,7 @@ class CopyVerifierTest {
     void theyAlsoFollowAfterARestart() {
         victim.receiveAll(writer);
         honest.receive(writer.delete("other"));
-        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE));
+        Stream.of(writer, honest).forEach(each -> each.map.removeTombstones(_ -> true));
         victim.map.skip(writer.origin, writer.map.applied(writer.origin));
 
         connect(writer, honest);
@@ -244,7 +244,7 @@ class CopyVerifierTest {
         long expiry = writer.now + 5_000;
         honest.receive(writer.write(Draft.put("expiring", new byte[1]).with(Lifetime.until(expiry))));
         writer.map.expire(ExpiryTime.confirmed(expiry));
-        writer.map.removeTombstones(0, 0, 0, _ -> true, Long.MAX_VALUE);
+        writer.map.removeTombstones(_ -> true);
         trim(writer);
         connect(writer, honest);
         runSeconds(5);

@@ -22,7 +22,7 @@ class DeletionSyncTest {
         absent.put("k", "stale");
         member.now += 1_000;
         member.delete("k");
-        member.removeTombstones(member);
+        member.removeTombstones();
         assertThat(member.map.find("k")).isNull();
     }
 
@@ -44,7 +44,7 @@ class DeletionSyncTest {
         lower.put("k", "lower");
         higher.put("k", "higher");
         deleting.delete("k");
-        deleting.removeTombstones(deleting);
+        deleting.removeTombstones();
 
         deleting.receiveAll(lower);
         assertThat(deleting.get("k")).isNull();
@@ -152,7 +152,7 @@ class DeletionSyncTest {
     void many_deletions_arrive_in_several_answers() {
         member.write(
                 IntStream.range(0, 20_000).mapToObj(k -> Draft.delete("k" + k)).toArray(Draft[]::new));
-        member.removeTombstones(member);
+        member.removeTombstones();
 
         assertThat(joining.syncFrom(member)).isEqualTo(3);
         assertThat(IntStream.range(0, 20_000))
@@ -162,8 +162,8 @@ class DeletionSyncTest {
     }
 
     @Test
-    void an_earlier_release_gets_no_request_for_deletions_and_raises_the_horizon() {
-        member.map.keepNoDeletions();
+    void a_map_that_was_stored_without_deletions_gets_no_request_for_them_and_raises_the_horizon() {
+        member.use(TestNode.withoutDeletions(member.map));
 
         assertThat(joining.syncFrom(member)).isOne();
         assertThat(joining.map.deletions().horizon().deleted()).isEqualTo(member.map.removedTimestamp());

@@ -8,7 +8,6 @@ import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.map.CursorTest;
 import dev.rumor.state.map.StateMap;
-import dev.rumor.state.map.WriterState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -93,7 +92,7 @@ class MapSyncTest {
     void a_key_that_was_deleted_elsewhere_does_not_return() {
         b.receive(a.put("k", "1"));
         a.delete("k");
-        a.removeTombstones(a);
+        a.removeTombstones();
         assertThat(a.map.find("k")).isNull();
         b.takeChanges();
         b.syncFrom(a);
@@ -110,7 +109,7 @@ class MapSyncTest {
         b.receive(put);
         next.receive(put);
         a.delete("k");
-        a.removeTombstones(a);
+        a.removeTombstones();
         b.syncFrom(a);
         next.syncFrom(b);
         assertThat(next.get("k")).isNull();
@@ -129,7 +128,7 @@ class MapSyncTest {
     void a_key_that_was_deleted_here_does_not_return() {
         b.receive(a.put("k", "1"));
         a.delete("k");
-        a.removeTombstones(a);
+        a.removeTombstones();
         a.syncFrom(b);
         assertThat(a.get("k")).isNull();
     }
@@ -151,19 +150,15 @@ class MapSyncTest {
         assertThat(a.conflicts()).containsExactly("1 < 2");
     }
 
-    /// C removes a tombstone too early, because it does not know B. The write of B then exists only at C.
+    /// C forgets a deletion before an older write of B arrives. That write then exists only at C.
     @Test
-    void merging_makes_maps_equal_if_a_tombstone_was_removed_too_early() {
-        c.map.keepNoDeletions();
+    void merging_makes_maps_equal_if_a_deletion_was_forgotten_too_early() {
         b.put("k", "1");
         a.now += 1;
         a.delete("k");
         a.receiveAll(b);
         c.receiveAll(a);
-        a.removeTombstones(a, b);
-        c.receiveAll(a);
-        c.map.setPresence(a.origin, WriterState.REACHABLE);
-        c.map.removeTombstones();
+        c.forgetDeletions();
         c.receiveAll(b);
         assertThat(c.map.versionVector()).isEqualTo(a.map.versionVector());
         assertThat(c.map.entries().hash()).isNotEqualTo(a.map.entries().hash());
@@ -232,7 +227,7 @@ class MapSyncTest {
         other.map.giveUp(holder.origin, holder.put("kept", "1").id().number());
         other.now += 1;
         other.delete("unrelated");
-        other.removeTombstones(other);
+        other.removeTombstones();
         TestNode newcomer = new TestNode("newcomer");
         newcomer.map.setClusterVersion(ClusterVersion.V0_3);
         TestNode.sync(newcomer.map, CursorTest.restart(other.map), newcomer.events);
@@ -253,7 +248,7 @@ class MapSyncTest {
         other.map.giveUp(writer.origin, writer.put("last", "3").id().number());
         other.now += 1;
         other.delete("deleted");
-        other.removeTombstones(other);
+        other.removeTombstones();
 
         other.syncFrom(writer);
 
@@ -269,7 +264,7 @@ class MapSyncTest {
         writer.put("key", "2");
         older.receiveAll(writer);
         writer.delete("key");
-        writer.removeTombstones(writer);
+        writer.removeTombstones();
 
         oldest.syncFrom(writer);
         oldest.syncFrom(older);
