@@ -4,6 +4,7 @@ import ipaddress
 import os
 import re
 import ssl
+from codecs import BOM_UTF8
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -80,21 +81,22 @@ def _parse_node(node: str) -> Address:
 
 def read_bearer(file: File) -> str:
     try:
-        text = Path(file).read_text(encoding="utf-8-sig", errors="replace")
+        content = Path(file).read_bytes().removeprefix(BOM_UTF8)
     except OSError as error:
         raise RumorError(f"cannot read the token file {file}: {error.strerror}", "denied") from error
-    match = re.search(r"(?m)^[ \t]*bearer[ \t]+([\w-]+)(?!\S)", text, re.ASCII)
+    # Only the comments can have other bytes than ASCII, in any encoding.
+    match = re.search(rb"(?:^|[\r\n])[ \t]*bearer[ \t]+([\w-]+)(?!\S)", content)
     if not match:
         raise RumorError(f"the token file {file} has no valid line 'bearer'; copy the whole file", "denied")
-    return match[1]
+    return match[1].decode()
 
 
 def _local_nodes() -> list[str]:
     """A daemon with a secret often listens on another address than loopback. Its token names that address."""
     found = set()
     for token in local_tokens().values():
-        with suppress(OSError):
-            found.update(re.findall(r"(?m)^node (\S+):(\d+)$", token.read_text(errors="replace")))
+        with suppress(OSError, UnicodeDecodeError):
+            found.update(re.findall(r"(?m)^node (\S+):(\d+)$", token.read_text(encoding="utf-8")))
     meant = [(host, port) for host, port in found if port == "7400" or _variable("RUMOR_DATA_DIR")]
     host, port = meant[0] if len(meant) == 1 else ("127.0.0.1", "7400")
     return [f"{each}:{port}" for each in dict.fromkeys(("127.0.0.1", host))]

@@ -80,6 +80,10 @@ class SettingsTest(ClientTest):
         for text in "\ufeffbearer a-_1\r\n", "# bearer old\nname web\n  bearer\ta-_1 # new":
             self.token.write_bytes(text.encode())
             self.assertEqual(read_bearer(self.token), "a-_1")
+        self.token.write_bytes(b"# f\xfcr Z\xfcrich\rbearer a-_1\r")
+        self.assertEqual(read_bearer(self.token), "a-_1")
+        self.token.write_bytes(b"bearer a\xfc\n")
+        self.fails("denied", "no valid line 'bearer'", lambda: read_bearer(self.token))
         self.token.write_text("bearer\nkey secret\n")
         self.fails("denied", "no valid line 'bearer'", lambda: read_bearer(self.token))
 

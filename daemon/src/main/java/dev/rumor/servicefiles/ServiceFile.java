@@ -56,7 +56,7 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
         }
         return file.toString().toLowerCase(Locale.ROOT).endsWith(".hcl")
                 ? HclReader.read(file)
-                : JsonFields.parseFile(SmallFiles.read(file), Set.of("services", "checks"));
+                : JsonFields.parseFile(SmallFiles.readText(file), Set.of("services", "checks"));
     }
 
     /// Stops at the first definition that exceeds a limit, because the rest of the file could fill the heap.

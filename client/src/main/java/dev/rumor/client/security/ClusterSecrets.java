@@ -1,5 +1,6 @@
 package dev.rumor.client.security;
 
+import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ public final class ClusterSecrets {
     private static final int MIN_CHARACTERS = 32;
 
     /// A random secret can start with `;` or `//`, so these start a comment only in a line with a space.
-    private static final Pattern COMMENT = Pattern.compile("(?s)[\\h\uFEFF]*+(#.*|(;|//)\\H*+\\h.*|;|//)?");
+    private static final Pattern COMMENT = Pattern.compile("(?s)\\h*+(#.*|(;|//)\\H*+\\h.*|;|//)?");
 
     private static final Pattern SECRET = Pattern.compile("(?s)\uFEFF?\\h*+(\\H{" + MIN_CHARACTERS + ",}+)(\\h++#.*)?");
 
@@ -54,7 +55,7 @@ public final class ClusterSecrets {
         int formerSecret = 0;
         for (int k = 0; k < lines.size(); k++) {
             String line = lines.get(k);
-            if (!COMMENT.matcher(line).matches()) {
+            if (!COMMENT.matcher(Utf8.withoutMarks(line)).matches()) {
                 secrets.addSecret(line, k + 1);
             } else if (line.length() >= MIN_CHARACTERS) {
                 secrets.addFormerSecret(line, k + 1);

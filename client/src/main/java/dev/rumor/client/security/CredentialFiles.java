@@ -1,5 +1,6 @@
 package dev.rumor.client.security;
 
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.SmallFiles;
 import dev.rumor.client.text.Utf8;
 import java.io.IOException;
@@ -13,11 +14,18 @@ import java.util.stream.Stream;
 /// Reads small text files with credentials.
 public final class CredentialFiles {
 
+    /// Comments, and the text around a block of PEM, can have any encoding. So an invalid byte becomes U+FFFD, which
+    /// the parser of the file refuses or reports. Byte order marks remain, because they can be part of a secret.
+    ///
     /// @param kind the kind of the file for error messages, such as `token`
     /// @throws IOException with a sentence for the user
     public static String read(Path file, String kind) throws IOException {
         try {
-            return new String(SmallFiles.read(file), StandardCharsets.UTF_8);
+            String text = new String(SmallFiles.read(file), StandardCharsets.UTF_8);
+            if (text.startsWith("\uFFFD\uFFFD")) { // no comment starts like this
+                throw new InvalidTextException(1, 1, "the text is not valid UTF-8");
+            }
+            return text;
         } catch (IOException e) {
             throw new IOException("cannot read the " + kind + " file " + file + ": " + reason(e), e);
         }
@@ -25,7 +33,7 @@ public final class CredentialFiles {
 
     /// Omits comment lines. A Base64 decoder skips `#`, so it would read a certificate that the user has disabled.
     static String readPem(Path file, String kind) throws IOException {
-        return read(file, kind).replaceAll("(?m)^[\\h\uFEFF]*[#;].*", "");
+        return Utf8.withoutMarks(read(file, kind)).replaceAll("(?m)^\\h*[#;].*", "");
     }
 
     /// Returns the words of each line, without comments. A word that starts with `#` starts a comment.

@@ -1,19 +1,13 @@
 package dev.rumor.client.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds text that is damaged on its way from or to the operating system.
@@ -58,30 +52,12 @@ public final class HostText {
 
     private static Optional<String> invalid(String source) {
         return Optional.of(source + " is not valid " + CHARSET + ", the character set of the locale; "
-                + (CHARSET.equals(UTF_8) ? "convert it, for example with iconv" : ADVICE));
+                + (CHARSET.equals(UTF_8) ? "convert it, and remove the character U+FFFD" : ADVICE));
     }
 
-    /// A user can also pass U+FFFD itself, for example to delete a damaged key. Only Linux shows the original bytes.
+    /// Java does not show whether a user has typed U+FFFD, so it counts as an invalid byte.
     private static boolean isDamaged(String text) {
-        if (!text.contains(REPLACEMENT)) {
-            return false;
-        }
-        try {
-            List<byte[]> originals = Stream.concat(
-                            entries("cmdline"), entries("environ").map(each -> each.substring(each.indexOf('=') + 1)))
-                    .map(each -> each.getBytes(ISO_8859_1))
-                    .filter(bytes -> new String(bytes, CHARSET).equals(text))
-                    .toList();
-            return originals.isEmpty()
-                    || !originals.stream().allMatch(bytes -> Arrays.equals(bytes, text.getBytes(CHARSET)));
-        } catch (IOException otherSystem) {
-            return true;
-        }
-    }
-
-    private static Stream<String> entries(String file) throws IOException {
-        return Stream.of(
-                Files.readString(Path.of("/proc/self", file), ISO_8859_1).split("\0"));
+        return text.contains(REPLACEMENT);
     }
 
     public static boolean isEncodable(String text) {

@@ -12,15 +12,19 @@ public final class SmallFiles {
 
     private static final int MAX_BYTES = 4 << 20;
 
-    /// @throws IOException also if the file is too large, or its encoding is UTF-16
+    /// Returns the text without a byte order mark.
+    ///
+    /// @throws IOException also if the file is too large, or is not valid UTF-8
+    public static String readText(Path file) throws IOException {
+        return Utf8.decodeFile(read(file));
+    }
+
+    /// @throws IOException also if the file is too large
     public static byte[] read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new IOException("it is larger than " + MAX_BYTES + " bytes");
-            }
-            if (Utf8.hasUtf16Mark(bytes)) {
-                throw new IOException("its encoding is UTF-16; save it as UTF-8");
             }
             return bytes;
         }

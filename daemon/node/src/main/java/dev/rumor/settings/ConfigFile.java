@@ -22,8 +22,9 @@ final class ConfigFile {
         Properties properties = new Properties();
         String failure = "cannot read " + file.toAbsolutePath() + ": ";
         try {
-            // A file that was joined from several files has byte order marks in later lines too.
-            properties.load(new StringReader(text(file).replaceAll("(?m)^[\\h\uFEFF]+", "")));
+            String text = Utf8.withoutMarks(SmallFiles.readText(file));
+            // Text from a web page can be indented with no-break spaces.
+            properties.load(new StringReader(text.replaceAll("(?m)^\\h+", "")));
         } catch (NoSuchFileException missing) {
             throw new IllegalArgumentException(failure + "no such file");
         } catch (AccessDeniedException denied) {
@@ -35,10 +36,6 @@ final class ConfigFile {
         properties.forEach((name, value) -> values.put(UserText.value(name.toString()), value.toString()));
         values.keySet().removeIf(name -> name.startsWith(";") || name.startsWith("//"));
         return values;
-    }
-
-    private static String text(Path file) throws IOException {
-        return Utf8.decode(SmallFiles.read(file)).orElseThrow(() -> new IOException("it is not valid UTF-8"));
     }
 
     private ConfigFile() {}

@@ -78,6 +78,7 @@ class ConfigFileTest {
     @Test
     void theErrorNamesTheEncoding() throws IOException {
         Path file = Files.writeString(directory.resolve("config"), "name=web", StandardCharsets.UTF_16);
-        assertThatThrownBy(() -> sources.addFile(file)).hasMessageEndingWith("UTF-16; save it as UTF-8");
+        assertThatThrownBy(() -> sources.addFile(file))
+                .hasMessageEndingWith(file + ": line 1: the text is not valid UTF-8");
     }
 }

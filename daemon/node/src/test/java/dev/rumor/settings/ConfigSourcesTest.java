@@ -91,7 +91,7 @@ class ConfigSourcesTest {
         assertThatThrownBy(() -> sources.addFile(missing)).hasMessage("cannot read " + missing + ": no such file");
         Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xe9, 0});
         assertThatThrownBy(() -> sources.addFile(binary))
-                .hasMessage("cannot read " + binary + ": it is not valid UTF-8");
+                .hasMessage("cannot read " + binary + ": line 1: the text is not valid UTF-8");
     }
 
     private Path file(String content) throws IOException {

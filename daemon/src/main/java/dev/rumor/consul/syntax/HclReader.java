@@ -1,14 +1,12 @@
 package dev.rumor.consul.syntax;
 
 import static dev.rumor.consul.syntax.HclScanner.invalid;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Utf8;
 import dev.rumor.consul.syntax.JsonFields.TooLargeException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,17 +44,16 @@ public final class HclReader {
         String text = decode(bytes);
         // JSON is valid HCL.
         return text.stripLeading().startsWith("{")
-                ? JsonFields.parseFile(bytes, Set.of())
+                ? JsonFields.parseFile(text, Set.of())
                 : new HclReader(text).object(0, 1);
     }
 
     private static String decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        if (UTF_8.newDecoder().decode(in, text, true).isError()) {
-            throw invalid(lineAt(bytes, in.position()), "the file has another encoding; save it as UTF-8");
+        try {
+            return Utf8.decodeFile(bytes);
+        } catch (InvalidTextException e) {
+            throw invalid(e.line(), e.problem());
         }
-        return Utf8.withoutMark(text.flip().toString());
     }
 
     private static int lineAt(byte[] bytes, int offset) {

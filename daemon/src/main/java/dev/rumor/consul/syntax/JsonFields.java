@@ -2,9 +2,9 @@ package dev.rumor.consul.syntax;
 
 import dev.rumor.client.json.JsonStreams;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,7 +39,6 @@ public final class JsonFields {
 
     static final int MAX_DEPTH = 16;
     private static final int MAX_QUOTED = 64;
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
     private static final JsonFactory FILES = JsonStreams.builder()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -103,10 +102,8 @@ public final class JsonFields {
     /// fields, because a template can render nothing.
     ///
     /// @param largeArrays the fields that only [#forEachObject] can read, in lower case
-    public static JsonFields parseFile(byte[] bytes, Set<String> largeArrays) {
-        if (Arrays.equals(bytes, BYTE_ORDER_MARK)) { // Jackson skips it only before other text
-            return new JsonFields(1);
-        }
+    public static JsonFields parseFile(String text, Set<String> largeArrays) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES, bytes, largeArrays));
     }
 

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.api.NewRecord;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.json.JsonStreams;
+import dev.rumor.client.text.Utf8;
 import dev.rumor.http.HttpError;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
@@ -32,7 +33,6 @@ import tools.jackson.core.json.JsonFactory;
 final class BatchJson {
 
     private static final JsonFactory JSON = JsonStreams.builder().build();
-    private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
     private static final List<String> FIELDS = List.of("topic", "payload", "payload_base64");
     private static final int MAX_QUOTED_LENGTH = 40;
 
@@ -46,7 +46,7 @@ final class BatchJson {
 
     /// @throws HttpError if the body is invalid, or has too many records
     static List<NewRecord> parse(byte[] body) {
-        int start = Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length) ? BOM.length : 0;
+        int start = Utf8.markLength(body);
         // Jackson's own decoder accepts some invalid UTF-8, which would change a payload.
         Reader text = new InputStreamReader(new ByteArrayInputStream(body, start, body.length), UTF_8.newDecoder());
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {

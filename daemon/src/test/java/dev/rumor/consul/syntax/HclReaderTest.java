@@ -92,8 +92,8 @@ class HclReaderTest {
 
     @Test
     void anErrorInAJsonFileNamesTheLine() {
-        JsonFields file = JsonFields.parseFile(
-                "{\"services\":[\n{\"name\":\"a\",\n\"port\":1.5}]}".getBytes(UTF_8), Set.of("services"));
+        JsonFields file =
+                JsonFields.parseFile("{\"services\":[\n{\"name\":\"a\",\n\"port\":1.5}]}", Set.of("services"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> file.forEachObject("services", DefinitionJson::service))
                 .withMessageStartingWith("line 3: the field 'Port'");

@@ -124,9 +124,8 @@ class LauncherLocaleIT {
     }
 
     @Test
-    void aUserCanPassTheReplacementCharacter() {
-        assertThat(output("rumor set \ufffd \ufffd >/dev/null; rumor get \ufffd"))
-                .containsExactly("\ufffd");
+    void theReplacementCharacterIsRefused() {
+        assertThat(refusal("rumor set k \ufffd")).contains("argument 3", "U+FFFD");
     }
 
     /// As on a host without any UTF-8 locale.

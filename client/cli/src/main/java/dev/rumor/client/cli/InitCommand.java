@@ -11,6 +11,7 @@ import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.UserText;
+import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +166,7 @@ final class InitCommand implements Callable<Integer> {
     private static void addLine(Path file, String line) {
         try {
             String before = CredentialFiles.read(file, "access");
-            if (before.replace("\uFEFF", "").lines().noneMatch(line::equals)) {
+            if (Utf8.withoutMarks(before).lines().noneMatch(line::equals)) {
                 String separator = before.endsWith("\n") ? "" : "\n";
                 Files.writeString(file, separator + line + "\n", StandardOpenOption.APPEND, StandardOpenOption.SYNC);
             }

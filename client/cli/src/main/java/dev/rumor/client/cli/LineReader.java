@@ -1,10 +1,12 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.formats.KeyLines;
+import dev.rumor.client.cli.formats.InputText;
 import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -15,7 +17,6 @@ final class LineReader {
 
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;
     private static final int NOT_FOUND = -1;
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final InputStream in;
     private final int maxBytes;
@@ -90,10 +91,12 @@ final class LineReader {
     }
 
     private void skipMark(byte[] line) {
-        if (Arrays.equals(Arrays.copyOf(line, BYTE_ORDER_MARK.length), BYTE_ORDER_MARK)) {
-            start += BYTE_ORDER_MARK.length;
-        } else if (Utf8.hasUtf16Mark(line) && IntStream.range(0, line.length).anyMatch(k -> line[k] == 0)) {
-            throw RumorException.failed(KeyLines.wrongEncoding(line) + ", or use --raw");
+        start += Utf8.markLength(line);
+        if (IntStream.range(0, line.length).anyMatch(k -> line[k] == 0)) {
+            Charset encoding = InputText.encodingOf(line);
+            if (!encoding.equals(StandardCharsets.UTF_8)) {
+                throw RumorException.failed("the text is " + encoding + ": convert it to UTF-8, or use --raw");
+            }
         }
     }
 

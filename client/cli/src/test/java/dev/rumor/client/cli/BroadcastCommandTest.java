@@ -86,7 +86,7 @@ class BroadcastCommandTest {
     void utf16IsNamed() {
         Result result = Cli.run(daemon, new ByteArrayInputStream(new byte[] {-1, -2, 'a', 0, '\n', 0}), "broadcast");
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("iconv -f UTF-16");
+        assertThat(result.err()).contains("the text is UTF-16", "--raw");
         assertThat(stored()).isEmpty();
     }
 

@@ -1,10 +1,7 @@
 package dev.rumor.keys.schema;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,13 +40,11 @@ enum ValueSyntax {
 
     /// Removes a byte order mark.
     static String decode(byte[] value) {
-        CharBuffer text = CharBuffer.allocate(value.length);
-        if (UTF_8.newDecoder().decode(ByteBuffer.wrap(value), text, true).isError()) {
-            throw InvalidValueException.after(
-                    text.flip().toString(),
-                    Utf8.hasUtf16Mark(value) ? "the text is UTF-16; convert it to UTF-8" : "the text is not UTF-8");
+        try {
+            return Utf8.decodeFile(value);
+        } catch (InvalidTextException e) {
+            throw InvalidValueException.at(e.line(), e.column(), "the text is not UTF-8");
         }
-        return Utf8.withoutMark(text.flip().toString());
     }
 
     void check(String text) {

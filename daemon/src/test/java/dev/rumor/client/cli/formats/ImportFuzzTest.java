@@ -7,10 +7,11 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.state.entry.Change;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,9 +136,9 @@ class ImportFuzzTest {
             Stream.of(options).map(each -> each.split("=")).forEach(each -> set(command.findOption(each[0]), each[1]));
             List<InputKey> keys;
             try {
-                InputStream text = InputText.asUtf8(new ByteArrayInputStream(input), UTF_8);
+                BufferedReader text = InputText.open(new ByteArrayInputStream(input), UTF_8);
                 keys = format.read(text, dialect, new SkippedKeys(), _ -> {});
-            } catch (RumorException refused) {
+            } catch (RumorException | InvalidTextException refused) {
                 assertThat(refused.getMessage()).isNotBlank();
                 return false;
             }

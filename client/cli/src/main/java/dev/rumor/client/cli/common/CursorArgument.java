@@ -1,7 +1,5 @@
 package dev.rumor.client.cli.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rumor.client.text.SmallFiles;
 import dev.rumor.client.text.UserText;
 import java.io.IOException;
@@ -28,7 +26,7 @@ public final class CursorArgument {
 
     private static String read(String file) {
         try {
-            String cursor = UserText.value(new String(SmallFiles.read(UserText.path(file)), UTF_8));
+            String cursor = UserText.value(SmallFiles.readText(UserText.path(file)));
             if (cursor.isEmpty()) {
                 // An empty cursor would repeat all records, or would wait for nothing.
                 throw new IllegalArgumentException("the file " + file + " is empty");

@@ -1,11 +1,8 @@
 package dev.rumor.client.cli.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rumor.client.RumorException;
-import dev.rumor.client.text.Utf8;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,23 +11,26 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.NullMarked;
 
-/// Determines the format of an input from its first bytes and its name.
+/// Determines the format of an input from its first lines and its name.
 @NullMarked
 final class FormatDetection {
 
-    private static final int HEAD_BYTES = 256 << 10;
+    private static final int HEAD_CHARACTERS = 256 << 10;
 
     private FormatDetection() {}
 
     /// @param name the name of the file; empty for standard input
     static List<InputKey> read(
-            InputStream input, String name, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
+            BufferedReader input, String name, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
             throws IOException {
-        byte[] head = new byte[HEAD_BYTES];
-        int length = input.readNBytes(head, 0, HEAD_BYTES);
-        String text = Utf8.withoutMark(new String(head, 0, length, UTF_8))
+        input.mark(HEAD_CHARACTERS + 1);
+        char[] head = new char[HEAD_CHARACTERS];
+        int length = IOUtils.read(input, head);
+        input.reset();
+        String text = new String(head, 0, length)
                 .lines()
                 .map(String::strip)
                 .dropWhile(line -> line.isEmpty() || line.startsWith("#") || line.startsWith("//"))
@@ -40,7 +40,7 @@ final class FormatDetection {
         ImportFormat format =
                 ofExport(text).or(() -> ofName(lowerCaseName)).orElseGet(() -> ofFirstLine(text, lowerCaseName));
         try {
-            return format.read(InputText.rejoin(head, length, input), dialect, skipped, notes);
+            return format.read(input, dialect, skipped, notes);
         } catch (RumorException e) {
             if (format == ImportFormat.JSONL && (lowerCaseName.endsWith(".json") || text.startsWith("{\n"))) {
                 notes.accept("the file was read as an export, with one object on each line; "

@@ -1,8 +1,7 @@
 package dev.rumor.client.cli.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rumor.client.text.SmallFiles;
+import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class GitSubmodules {
 
-    private static final Pattern PATH =
-            Pattern.compile("(?im)^[\\h\\uFEFF]*+(?:\\[[^\\]\\n]*+\\]\\h*+)?path\\h*+=(.*)");
+    private static final Pattern PATH = Pattern.compile("(?im)^\\h*+(?:\\[[^\\]\\n]*+\\]\\h*+)?path\\h*+=(.*)");
 
     private final Map<Path, List<Path>> missing = new HashMap<>();
 
@@ -49,7 +47,7 @@ final class GitSubmodules {
             return List.of();
         }
         try {
-            Matcher paths = PATH.matcher(new String(SmallFiles.read(file), UTF_8));
+            Matcher paths = PATH.matcher(Utf8.withoutMarks(SmallFiles.readText(file)));
             return paths.results()
                     .map(each -> directory.resolve(value(each.group(1))).normalize())
                     .toList();

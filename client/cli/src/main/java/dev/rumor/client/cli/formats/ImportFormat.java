@@ -1,7 +1,7 @@
 package dev.rumor.client.cli.formats;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -31,7 +31,7 @@ enum ImportFormat {
     }
 
     /// @param notes receives a sentence for each kind of data that is not imported
-    List<InputKey> read(InputStream input, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
+    List<InputKey> read(BufferedReader input, ImportDialect dialect, SkippedKeys skipped, Consumer<String> notes)
             throws IOException {
         dialect.checkAppliesTo(name().toLowerCase(Locale.ROOT));
         String text = this == JSONL ? "" : InputText.read(input);

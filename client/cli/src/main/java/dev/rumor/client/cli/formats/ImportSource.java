@@ -7,7 +7,9 @@ import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.HideOption;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.HiddenValues;
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Quantity;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,12 +110,15 @@ public final class ImportSource {
             keys = readPath(stdio);
         } catch (RumorException e) {
             throw hide.values().hidesAny() ? withoutDetails(e) : e;
+        } catch (InvalidTextException e) {
+            throw RumorException.failed("cannot read " + name() + ": " + e.getMessage()
+                    + "; name its encoding, as in --encoding ISO-8859-1 or UTF-16LE");
         } catch (AccessDeniedException e) {
             throw RumorException.failed("cannot read " + e.getFile() + " (Permission denied)");
         } catch (IOException e) {
             throw RumorException.failed("cannot read the input: " + e.getMessage());
         }
-        dialect.report(path.equals(STANDARD_INPUT) ? "standard input" : path, stdio::printError);
+        dialect.report(name(), stdio::printError);
         if (!prefix.isEmpty()
                 && stripped.isEmpty()
                 && !keys.isEmpty()
@@ -127,6 +132,10 @@ public final class ImportSource {
                 : keys.stream().map(this::rename).toList();
         hide.check(prefix, renamed.stream().map(InputKey::key).toList());
         return renamed;
+    }
+
+    private String name() {
+        return path.equals(STANDARD_INPUT) ? "standard input" : path;
     }
 
     /// A parser can quote its input before the key is known, as for the password `*abc`, which is an alias in YAML.
@@ -170,9 +179,9 @@ public final class ImportSource {
     }
 
     private List<InputKey> readStream(InputStream input, String name, Stdio stdio) throws IOException {
-        InputStream utf8 = InputText.asUtf8(input, dialect.encoding().orElse(UTF_8));
+        BufferedReader text = InputText.open(input, dialect.encoding().orElse(UTF_8));
         return format == null
-                ? FormatDetection.read(utf8, name, dialect, skipped, stdio::printError)
-                : format.read(utf8, dialect, skipped, stdio::printError);
+                ? FormatDetection.read(text, name, dialect, skipped, stdio::printError)
+                : format.read(text, dialect, skipped, stdio::printError);
     }
 }

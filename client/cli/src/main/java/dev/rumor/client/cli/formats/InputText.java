@@ -1,23 +1,25 @@
 package dev.rumor.client.cli.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.text.Utf8;
+import dev.rumor.client.text.InvalidTextException;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.AutoCloseInputStream;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.NullMarked;
 
-/// Decodes an input. Invalid bytes are an error, and are never replaced.
+/// Decodes an input whose byte order mark selects its encoding.
 @NullMarked
-final class InputText {
-
-    private static final int MARK_BYTES = 4;
+public final class InputText {
 
     private InputText() {}
 
@@ -30,49 +32,50 @@ final class InputText {
         }
     }
 
-    /// A byte order mark overrides the given encoding.
-    static InputStream asUtf8(InputStream input, Charset encoding) throws IOException {
-        byte[] head = new byte[MARK_BYTES];
-        int length = input.readNBytes(head, 0, MARK_BYTES);
-        InputStream whole = rejoin(head, length, input);
-        Charset actual = encoding;
-        if (Utf8.hasUtf16Mark(head)) {
-            actual = length == MARK_BYTES && head[2] == 0 && head[3] == 0 ? Charset.forName("UTF-32") : UTF_16;
-        } else if (new String(head, UTF_8).startsWith("\uFEFF")) {
-            actual = UTF_8;
-        } else if (encoding.equals(UTF_8) && length == MARK_BYTES && (head[0] == 0 || head[1] == 0)) {
-            throw InputError.at(
-                    1,
-                    "the text has zero bytes: save it as UTF-8, or import it with an option"
-                            + " such as --encoding UTF-16LE");
-        }
-        return actual.equals(UTF_8)
-                ? whole
-                : new ByteArrayInputStream(decode(whole, actual).getBytes(UTF_8));
+    /// Returns the text without its mark. Reading it can throw an [InvalidTextException].
+    ///
+    /// @param encoding applies if the input has no mark
+    static BufferedReader open(InputStream input, Charset encoding) throws IOException {
+        // A terminal reports the end of its input only once, and must stay open for a confirmation.
+        BOMInputStream bytes = skipMark(AutoCloseInputStream.builder()
+                .setInputStream(CloseShieldInputStream.wrap(input))
+                .get());
+        return new BufferedReader(new StrictReader(bytes, encoding(bytes, encoding)));
     }
 
-    /// Puts bytes back before the rest. A terminal reports the end of its input only once.
-    static InputStream rejoin(byte[] head, int length, InputStream rest) {
-        InputStream start = new ByteArrayInputStream(head, 0, length);
-        return length < head.length ? start : new SequenceInputStream(start, rest);
-    }
-
-    /// Returns the text without a byte order mark, and with LF as its only line end.
-    static String read(InputStream utf8) throws IOException {
-        return Utf8.withoutMark(decode(utf8, UTF_8)).replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    private static String decode(InputStream input, Charset encoding) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(input.readAllBytes());
+    /// The encoding that a mark at the start of the bytes names, or else UTF-8.
+    public static Charset encodingOf(byte[] bytes) {
         try {
-            return encoding.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException invalid) {
-            long line = (new String(bytes.array(), 0, bytes.position(), encoding) + "?")
-                    .lines()
-                    .count();
-            throw InputError.at(
-                    (int) line,
-                    "the text is not valid " + encoding + ": name its encoding, as in --encoding ISO-8859-1");
+            return encoding(skipMark(new ByteArrayInputStream(bytes)), UTF_8);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
+    }
+
+    /// Returns the whole text, with LF as its only line end.
+    static String read(Reader input) throws IOException {
+        StringWriter text = new StringWriter();
+        input.transferTo(text);
+        return withLineFeeds(text.toString());
+    }
+
+    static String withLineFeeds(String text) {
+        return text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    private static BOMInputStream skipMark(InputStream input) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(input)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
+                .get();
+    }
+
+    private static Charset encoding(BOMInputStream input, Charset withoutMark) throws IOException {
+        return input.hasBOM() ? Charset.forName(input.getBOMCharsetName()) : withoutMark;
     }
 }

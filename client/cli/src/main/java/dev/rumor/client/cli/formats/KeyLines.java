@@ -4,13 +4,13 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Utf8;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,9 @@ public final class KeyLines {
     /// @throws RumorException with a sentence for the user if the file is invalid
     public static List<InputKey> readAll(File file) throws IOException {
         try (InputStream input = open(file)) {
-            return read(InputText.asUtf8(input, StandardCharsets.UTF_8), new SkippedKeys());
+            return read(InputText.open(input, StandardCharsets.UTF_8), new SkippedKeys());
+        } catch (InvalidTextException e) {
+            throw RumorException.failed("cannot read " + file + ": " + e.getMessage());
         }
     }
 
@@ -45,16 +47,14 @@ public final class KeyLines {
     /// Returns the keys that have not expired.
     ///
     /// @throws RumorException with a sentence for the user if a line is invalid
-    static List<InputKey> read(InputStream input, SkippedKeys expired) throws IOException {
-        // One character for each byte. Each line is decoded separately, so that an error names the right line.
-        BufferedReader reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
+    static List<InputKey> read(BufferedReader reader, SkippedKeys expired) throws IOException {
         List<InputKey> keys = new ArrayList<>();
         int line = 0;
-        for (String bytes = reader.readLine(); bytes != null; bytes = reader.readLine()) {
+        for (String text = reader.readLine(); text != null; text = reader.readLine()) {
             line++;
             try {
-                parse(bytes.getBytes(StandardCharsets.ISO_8859_1), line, expired)
-                        .ifPresent(keys::add);
+                // A file that was joined from several files has byte order marks in later lines too.
+                parse(Utf8.withoutMark(text), line, expired).ifPresent(keys::add);
             } catch (IllegalArgumentException invalid) {
                 throw InputError.at(line, invalid.getMessage());
             }
@@ -62,15 +62,7 @@ public final class KeyLines {
         return keys;
     }
 
-    public static String wrongEncoding(byte[] bytes) {
-        return "the text is not valid UTF-8: convert it with 'iconv -f "
-                + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'";
-    }
-
-    private static Optional<InputKey> parse(byte[] bytes, int line, SkippedKeys expired) {
-        String text = Utf8.decode(bytes)
-                .map(Utf8::withoutMark)
-                .orElseThrow(() -> new IllegalArgumentException(wrongEncoding(bytes)));
+    private static Optional<InputKey> parse(String text, int line, SkippedKeys expired) {
         String content = text.stripLeading();
         if (content.isEmpty() || content.startsWith("#") || content.startsWith("//")) {
             return Optional.empty();

@@ -1,9 +1,9 @@
 package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Suggestion;
 import dev.rumor.client.text.Utf8;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,10 @@ public final class TomlSettings {
 
     private TomlSettings(byte[] content) {
         offset = 0;
-        text = Utf8.withoutMark(new String(content, StandardCharsets.UTF_8))
-                .replace("\r\n", "\n")
-                .replace('\r', '\n');
-        if (Utf8.decode(content).isEmpty()) {
-            throw InputError.at(lineAt(text.indexOf('\uFFFD')), "the text is not valid UTF-8");
+        try {
+            text = InputText.withLineFeeds(Utf8.decodeFile(content));
+        } catch (InvalidTextException e) {
+            throw InputError.at(e.line(), e.problem());
         }
         fields = TomlDocuments.parse(text).get(0) instanceof DocumentNode.Mapping all ? all.fields() : Map.of();
     }

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.formats;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Utf8;
 import java.io.File;
 import java.io.IOException;
@@ -32,7 +33,10 @@ public final class ValueArgument {
 
     /// Reads a file that must contain UTF-8.
     public static String readText(File file) throws IOException {
-        byte[] bytes = KeyLines.readFile(file);
-        return Utf8.decode(bytes).orElseThrow(() -> RumorException.failed(file + ": " + KeyLines.wrongEncoding(bytes)));
+        try {
+            return Utf8.decodeFile(KeyLines.readFile(file));
+        } catch (InvalidTextException e) {
+            throw RumorException.failed("cannot read " + file + ": " + e.getMessage());
+        }
     }
 }

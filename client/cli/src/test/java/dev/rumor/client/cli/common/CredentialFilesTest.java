@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.common;
 
 import static dev.rumor.client.security.TestKeys.key;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -106,8 +107,9 @@ class CredentialFilesTest {
         assertThatThrownBy(() -> keys("#\nshort")).hasMessageContainingAll("line 2", "at least 32");
         assertThatThrownBy(() -> keys((SECRET + "\n").repeat(3))).hasMessageContaining("has 3 secrets");
         Path wide = Files.writeString(directory.resolve("wide"), "\uFEFF" + SECRET + "\r\n", UTF_16LE);
-        assertThatThrownBy(() -> ClusterSecrets.read(wide)).hasMessageContaining("UTF-16");
-        assertThatThrownBy(() -> Token.read(wide)).hasMessageContaining("UTF-16");
+        String problem = wide + ": line 1: the text is not valid UTF-8";
+        assertThatThrownBy(() -> ClusterSecrets.read(wide)).hasMessageEndingWith(problem);
+        assertThatThrownBy(() -> Token.read(wide)).hasMessageEndingWith(problem);
     }
 
     @Test
@@ -117,5 +119,7 @@ class CredentialFilesTest {
         String edited = "\uFEFF" + text.substring(text.indexOf("name ")).replace("\n", " # note\r\n\t") + "# server "
                 + key(COMMENT);
         assertThat(Token.read(file(edited)).encode()).isEqualTo(text);
+        Path latin = Files.writeString(directory.resolve("latin"), "# für Zürich\n" + text, ISO_8859_1);
+        assertThat(Token.read(latin).encode()).isEqualTo(text);
     }
 }

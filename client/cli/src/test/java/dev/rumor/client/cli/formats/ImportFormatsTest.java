@@ -11,6 +11,7 @@ import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -237,7 +238,7 @@ class ImportFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-8"})
     void aByteOrderMarkSelectsTheEncoding(String encoding) throws IOException {
         Path file = Files.writeString(directory.resolve("a"), "\uFEFFCITY=Zürich\r\n", Charset.forName(encoding));
         assertThat(written(importPath(file))).containsExactly("CITY=Zürich");
@@ -246,8 +247,15 @@ class ImportFormatsTest {
     @Test
     void anotherEncodingIsNamed() throws IOException {
         Path file = Files.writeString(directory.resolve("a.env"), "A=1\nB=café", ISO_8859_1);
-        assertRefused(importPath(file), "line 2: the text is not valid UTF-8");
+        assertRefused(importPath(file), "cannot read " + file + ": line 2: the text is not valid UTF-8");
         assertThat(written(importPath(file, "--encoding=latin1"))).contains("B=café");
+    }
+
+    @Test
+    void utf16WithoutAMarkNeedsItsName() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.properties"), "city=Bern\n", StandardCharsets.UTF_16LE);
+        assertRefused(importPath(file), "cannot read " + file + ": line 1: the text has a zero byte");
+        assertThat(written(importPath(file, "--encoding=UTF-16LE"))).containsExactly("city=Bern");
     }
 
     @Test

@@ -63,6 +63,15 @@ class KeyLinesTest {
                 .endsWith(changes);
     }
 
+    private void assertUndecodable(byte[] input, String problem) throws IOException {
+        assertThat(runBothCommands(input))
+                .allSatisfy(result -> assertThat(result.code()).isEqualTo(1))
+                .satisfiesExactly(
+                        piped -> assertThat(piped.err()).startsWith("rumor: cannot read standard input: " + problem),
+                        batch -> assertThat(batch.err()).endsWith("keys.jsonl: " + problem + "\n"));
+        assertThat(keys.written()).isEmpty();
+    }
+
     private void assertRefused(byte[] input, String problem) throws IOException {
         assertThat(runBothCommands(input)).allSatisfy(result -> {
             assertThat(result.code()).isEqualTo(1);
@@ -132,8 +141,8 @@ class KeyLinesTest {
     @Test
     void anotherEncodingIsNamed() throws IOException {
         String line = "{\"key\":\"a\",\"value\":\"café\"}";
-        assertRefused(("\n" + line).getBytes(ISO_8859_1), "line 2: the text is not valid UTF-8");
-        assertRefused(line.getBytes(UTF_16LE), "line 1: the text has zero bytes");
+        assertUndecodable(("\n" + line).getBytes(ISO_8859_1), "line 2: the text is not valid UTF-8");
+        assertUndecodable(line.getBytes(UTF_16LE), "line 1: the text has a zero byte");
         assertWrites(("\uFEFF" + line).getBytes(UTF_16LE), KeyChange.set("a", json("café")));
     }
 

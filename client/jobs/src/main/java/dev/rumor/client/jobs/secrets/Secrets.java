@@ -1,10 +1,9 @@
 package dev.rumor.client.jobs.secrets;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.formats.InputText;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.text.Utf8;
 import dev.rumor.client.wire.Sha256;
@@ -45,8 +44,7 @@ public final class Secrets {
         if (value.length == 0) {
             return name.matches(".*\\.(age|(sops|enc)(\\.\\w+)?)"); // a failed encryption leaves an empty file
         }
-        // All markers are ASCII, so only a value with a byte order mark needs the slow decoding.
-        String text = value[0] == (byte) 0xEF || Utf8.hasUtf16Mark(value) ? text(value) : new String(value, ISO_8859_1);
+        String text = text(value);
         return isAge(text)
                 || SopsFile.hasCiphertext(text)
                 || (name.endsWith(".age") && !DURATION.matcher(text).matches());
@@ -87,10 +85,10 @@ public final class Secrets {
         return "secret-" + HexFormat.of().formatHex(Sha256.newDigest().digest(ciphertext.getBytes(UTF_8)), 0, 3);
     }
 
-    /// Undoes the changes of editors, git and PowerShell on Windows.
+    /// Undoes the changes of editors, git and PowerShell on Windows. Invalid bytes are no error, because a file of age
+    /// is binary after its header.
     private static String text(byte[] value) {
-        return Utf8.withoutMark(new String(value, Utf8.hasUtf16Mark(value) ? UTF_16 : UTF_8))
-                .replace("\r\n", "\n");
+        return Utf8.withoutMark(new String(value, InputText.encodingOf(value))).replace("\r\n", "\n");
     }
 
     private static boolean isAge(String text) {

@@ -2,6 +2,7 @@ package dev.rumor.client.jobs.template;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.text.InvalidTextException;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Utf8;
 import io.pebbletemplates.pebble.error.ParserException;
@@ -31,10 +32,10 @@ final class Template {
             throw new TemplateException(
                     name, 1, "the template exceeds the limit of " + Quantity.bytes(MAX_SOURCE_BYTES));
         }
-        String text =
-                Utf8.decode(source).orElseThrow(() -> new TemplateException(name, 1, "the template is not UTF-8 text"));
         try {
-            return new Template(Sandbox.restrict(Grammar.parse(Utf8.withoutMark(text))));
+            return new Template(Sandbox.restrict(Grammar.parse(Utf8.decodeFile(source))));
+        } catch (InvalidTextException e) {
+            throw new TemplateException(name, e.line(), e.problem());
         } catch (ParserException e) {
             throw new TemplateException(name, e.getLineNumber(), e.getPebbleMessage());
         }
