@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// [Handshake]. A [Token] contains only the public key, so a client can recognise a node but cannot pretend to be one.
 ///
 /// Release 0.2 derives a key from each whole line, including a byte order mark and a comment after the secret. Its
-/// daemons and tokens know only this key, so the whole line remains valid in addition to the secret in it.
+/// tokens know only this key, so the whole line remains valid in addition to the secret in it.
 public final class ClusterSecrets {
 
     /// A handshake has room for the proofs of two secrets.
@@ -33,7 +33,6 @@ public final class ClusterSecrets {
     private final List<String> wholeLines = new ArrayList<>();
     private final List<String> bareSecrets = new ArrayList<>();
     private final List<byte[]> authoritySeeds = new ArrayList<>();
-    private final List<String> formerSecrets = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     private ClusterSecrets(Path file) {
@@ -58,7 +57,7 @@ public final class ClusterSecrets {
             if (!COMMENT.matcher(Utf8.withoutMarks(line)).matches()) {
                 secrets.addSecret(line, k + 1);
             } else if (line.length() >= MIN_CHARACTERS) {
-                secrets.addFormerSecret(line, k + 1);
+                secrets.warnAboutComment(k + 1);
                 formerSecret = k + 1;
             }
         }
@@ -97,14 +96,13 @@ public final class ClusterSecrets {
                     + " start it with #");
         } else if (!secret.group(1).equals(line)) {
             bareSecrets.add(secret.group(1));
-            warnings.add(place + " has a byte order mark or other text next to the secret; Rumor 0.2 treats this text"
-                    + " as part of the secret, so remove it only after you have upgraded all daemons and run"
-                    + " 'rumor token --renew' for all tokens");
+            warnings.add(
+                    place + " has a byte order mark or other text next to the secret; tokens of Rumor 0.2 need this"
+                            + " text, so run 'rumor token --renew' for all tokens before you remove it");
         }
     }
 
-    private void addFormerSecret(String comment, int number) {
-        formerSecrets.add(comment);
+    private void warnAboutComment(int number) {
         warnings.add("ignored the comment in line " + number + " of " + file + "; Rumor 0.2 accepted such a line as a"
                 + " secret, and its tokens trust every host that knows the line: remove the line on all hosts, and"
                 + " run 'rumor token --renew' for these tokens");
@@ -129,14 +127,6 @@ public final class ClusterSecrets {
     public List<String> publicKeys() {
         return secrets()
                 .map(each -> Encoding.text(new SigningKey(privateKey(each)).publicKey()))
-                .toList();
-    }
-
-    /// The keys that release 0.2 derives from the comments. They serve only to explain a refusal.
-    public List<byte[]> privateKeysOfComments() {
-        return formerSecrets.stream()
-                .limit(MAX_SECRETS)
-                .map(ClusterSecrets::privateKey)
                 .toList();
     }
 

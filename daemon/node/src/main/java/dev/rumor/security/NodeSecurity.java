@@ -261,10 +261,7 @@ public final class NodeSecurity implements Authenticator {
             } else if (hasAuthority()) {
                 verifyCertificate(other, Certificates.NODE);
             } else if (!provesAny(other, tls.get().secrets())) {
-                return Optional.of("it has another secret"
-                        + (provesAny(other, tls.get().comments())
-                                ? ": the secret files share only a comment, which Rumor 0.2 accepted as a secret"
-                                : ""));
+                return Optional.of("it has another secret");
             }
             return Optional.empty();
         } catch (GeneralSecurityException refused) {

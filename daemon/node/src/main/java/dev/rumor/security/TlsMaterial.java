@@ -21,13 +21,11 @@ import javax.net.ssl.TrustManagerFactory;
 /// Everything that a node derives from its secret file, or from its certificate files.
 ///
 /// @param secrets the keys of the secrets; empty with an authority
-/// @param comments the keys that release 0.2 derives from comments in the secret file; they admit no peer
 /// @param warnings sentences for the user about the secret file
 /// @param authorities empty with a secret
 /// @param httpsChain the certificates that the HTTPS server presents
 record TlsMaterial(
         List<NodeKey> secrets,
-        List<NodeKey> comments,
         List<String> warnings,
         List<X509Certificate> authorities,
         byte[] admission,
@@ -44,7 +42,6 @@ record TlsMaterial(
         CertifiedKey forClients = SelfSigned.generate(List.of());
         return new TlsMaterial(
                 secrets.privateKeys().stream().map(NodeKey::new).toList(),
-                secrets.privateKeysOfComments().stream().map(NodeKey::new).toList(),
                 secrets.warnings(),
                 List.of(),
                 new byte[0],
@@ -67,7 +64,6 @@ record TlsMaterial(
             SslContext https =
                     new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, List.of(own), trustManagers(authorities));
             return new TlsMaterial(
-                    List.of(),
                     List.of(),
                     List.of(),
                     authorities,
