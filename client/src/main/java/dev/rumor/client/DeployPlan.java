@@ -17,20 +17,21 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param rollout the wanted values, including unchanged ones, and the stages
 /// @param attributes the flags of the values, by key; other keys get none
-/// @param services their members are the users, and their checks are gates; empty to ask the members
 /// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
 ///     and the turns of jobs
 /// @param allowsUntested whether a key that has users may change without a test
 /// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
+/// @param uncheckedSyntax at most 256 [patterns][SchemaRule#pattern] of keys whose values need not have the format of
+///     their extension, such as `.json`. Rules still apply
 @NullMarked
 public record DeployPlan(
         RolloutPlan rollout,
         Map<String, KeyAttributes> attributes,
-        List<String> services,
         Optional<Prune> prune,
         Duration deadline,
         boolean allowsUntested,
-        List<Integer> approvals) {
+        List<Integer> approvals,
+        List<String> uncheckedSyntax) {
 
     /// Deletes the keys with a prefix that the plan lacks, except those with a lifetime.
     ///
@@ -47,10 +48,10 @@ public record DeployPlan(
     public DeployPlan {
         Arguments.required(rollout, "rollout");
         attributes = Map.copyOf(Arguments.required(attributes, "attributes"));
-        services = List.copyOf(Arguments.allRequired(services, "services"));
         Arguments.required(prune, "prune");
         Arguments.required(deadline, "deadline");
         approvals = List.copyOf(Arguments.allRequired(approvals, "approvals"));
+        uncheckedSyntax = List.copyOf(Arguments.allRequired(uncheckedSyntax, "uncheckedSyntax"));
     }
 
     /// A plan with the defaults of [RolloutPlan#of], which prunes nothing.
@@ -59,7 +60,7 @@ public record DeployPlan(
     }
 
     public static DeployPlan of(RolloutPlan rollout) {
-        return new DeployPlan(rollout, Map.of(), List.of(), Optional.empty(), Duration.ZERO, false, List.of());
+        return new DeployPlan(rollout, Map.of(), Optional.empty(), Duration.ZERO, false, List.of(), List.of());
     }
 
     public List<KeyChange> changes() {
@@ -67,7 +68,7 @@ public record DeployPlan(
     }
 
     public DeployPlan changes(List<KeyChange> changes) {
-        return with(new RolloutPlan(changes, rollout.stages(), rollout.soak(), rollout.tolerated(), rollout.message()));
+        return with(rollout.changes(changes));
     }
 
     /// Whether a key already has the value and the flags that a change of this plan would give it.
@@ -101,15 +102,15 @@ public record DeployPlan(
     }
 
     private DeployPlan with(RolloutPlan changed) {
-        return new DeployPlan(changed, attributes, services, prune, deadline, allowsUntested, approvals);
+        return new DeployPlan(changed, attributes, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan attributes(Map<String, KeyAttributes> byKey) {
-        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals);
+        return new DeployPlan(rollout, byKey, prune, deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan services(List<String> names) {
-        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals);
+        return with(rollout.services(names));
     }
 
     /// See [Prune].
@@ -122,19 +123,24 @@ public record DeployPlan(
     }
 
     public DeployPlan prune(Prune rule) {
-        return new DeployPlan(rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals);
+        return new DeployPlan(
+                rollout, attributes, Optional.of(rule), deadline, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan deadline(Duration afterStart) {
-        return new DeployPlan(rollout, attributes, services, prune, afterStart, allowsUntested, approvals);
+        return new DeployPlan(rollout, attributes, prune, afterStart, allowsUntested, approvals, uncheckedSyntax);
     }
 
     public DeployPlan allowUntested(boolean isAllowed) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals);
+        return new DeployPlan(rollout, attributes, prune, deadline, isAllowed, approvals, uncheckedSyntax);
     }
 
     /// @param stageNumbers the first stage has the number 1
     public DeployPlan approveAfter(List<Integer> stageNumbers) {
-        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers);
+        return new DeployPlan(rollout, attributes, prune, deadline, allowsUntested, stageNumbers, uncheckedSyntax);
+    }
+
+    public DeployPlan skipSyntaxCheck(List<String> patterns) {
+        return new DeployPlan(rollout, attributes, prune, deadline, allowsUntested, approvals, patterns);
     }
 }

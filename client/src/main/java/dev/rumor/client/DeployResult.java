@@ -1,28 +1,62 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.RolloutReply;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The start of a deployment, or its dry run.
-///
-/// @param rollout empty if no value differs, which is a success. After a dry run, it shows the stages and hosts that
-///     the node would choose, and no node knows its id
-/// @param previous the stable values that the deployment replaces or deletes; a new key has none
-/// @param unchanged the number of keys of the plan that already have the wanted value
 @NullMarked
-public record DeployResult(Optional<RolloutReport> rollout, List<KeyValue> previous, int unchanged, boolean isDryRun) {
+public final class DeployResult {
 
-    public DeployResult {
-        previous = List.copyOf(previous);
+    final RolloutReply reply;
+    private final Optional<RolloutReport> rollout;
+    private final List<KeyValue> previous;
+
+    /// @throws IllegalArgumentException if the message is invalid
+    DeployResult(RolloutReply reply) {
+        this.reply = reply;
+        this.rollout = reply.hasStatus() ? Optional.of(new RolloutReport(reply.getStatus())) : Optional.empty();
+        this.previous =
+                reply.getPreviousList().stream().map(KeyMessages::fromProtobuf).toList();
+    }
+
+    /// Empty if no value differs, which is a success. After a dry run, it shows the stages and hosts that the node
+    /// would choose, and no node knows its id.
+    public Optional<RolloutReport> rollout() {
+        return rollout;
     }
 
     /// The values that differ, and the deletions of pruned keys.
     public List<KeyChange> changes() {
-        return rollout.map(report -> report.status().changes()).orElse(List.of());
+        return rollout.map(RolloutReport::changes).orElse(List.of());
+    }
+
+    /// The stable values that the deployment replaces or deletes. A new key has none.
+    public List<KeyValue> previous() {
+        return previous;
     }
 
     public Optional<KeyValue> previous(String key) {
         return previous.stream().filter(each -> each.key().equals(key)).findFirst();
+    }
+
+    /// The number of keys of the plan that already have the wanted value.
+    public int unchanged() {
+        return reply.getUnchanged();
+    }
+
+    public boolean isDryRun() {
+        return reply.getDryRun();
+    }
+
+    /// Sentences for the operator about readers that the deployment does not wait for.
+    public List<String> warnings() {
+        return reply.getWarningsList();
+    }
+
+    @Override
+    public String toString() {
+        return rollout.map(RolloutReport::toString).orElse("no changes");
     }
 }

@@ -9,22 +9,21 @@ import org.jspecify.annotations.NullMarked;
 
 /// Deploys a plan that may not fit into one request. The client then leaves out the unchanged values itself.
 @NullMarked
-record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan plan, List<String> uncheckedSyntax) {
+record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan plan) {
 
     /// Leaves room in a request for the longest keys.
     private static final int MAX_VALUE_BYTES = RumorClient.MAX_PAYLOAD_BYTES / 2;
 
     LargeDeployment {
         Arguments.required(plan, "plan");
-        uncheckedSyntax = List.copyOf(Arguments.allRequired(uncheckedSyntax, "uncheckedSyntax"));
     }
 
-    DeployReport deploy(boolean isDryRun) {
+    DeployResult deploy(boolean isDryRun) {
         long bytes = plan.changes().stream()
                 .mapToLong(each -> each.value() == null ? 0 : each.value().length)
                 .sum();
         if (plan.changes().size() <= RumorClient.MAX_RECORDS && bytes <= MAX_VALUE_BYTES) {
-            return rollouts.deploy(plan, uncheckedSyntax, isDryRun);
+            return rollouts.deploy(plan, isDryRun);
         }
         Set<String> unchanged = findUnchanged();
         List<KeyChange> rest = plan.changes().stream()
@@ -36,14 +35,13 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
                     "the deployment changes " + rest.size() + " keys, the limit is " + RumorClient.MAX_RECORDS
                             + "; deploy longer prefixes one at a time");
         }
-        DeployReport report = rollouts.deploy(keeping(unchanged).changes(rest), uncheckedSyntax, isDryRun);
-        DeployResult result = report.result();
+        DeployResult result = rollouts.deploy(keeping(unchanged).changes(rest), isDryRun);
         if (!isDryRun && !unchanged.isEmpty() && !findUnchanged().containsAll(unchanged)) {
             throw withdraw(result);
         }
-        return new DeployReport(
-                new DeployResult(result.rollout(), result.previous(), result.unchanged() + unchanged.size(), isDryRun),
-                report.warnings());
+        return new DeployResult(result.reply.toBuilder()
+                .setUnchanged(result.unchanged() + unchanged.size())
+                .build());
     }
 
     /// The node cannot notice a change of the keys that this client has left out.
@@ -66,8 +64,8 @@ record LargeDeployment(RumorClient client, RolloutClient rollouts, DeployPlan pl
         repeated.forEach(each -> wanted.remove(each.key()));
         client.rollouts().stream()
                 .filter(rollout -> !rollout.state().hasEnded())
-                .flatMap(rollout -> rollout.changes().stream())
-                .forEach(each -> wanted.remove(each.key()));
+                .flatMap(rollout -> rollout.keys().stream())
+                .forEach(wanted::remove);
         Set<String> unchanged = new HashSet<>();
         client.forEachStableKey(commonPrefix(), current -> {
             KeyChange change = wanted.get(current.value().key());

@@ -1,16 +1,16 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// A request with which a client has changed a rollout after its start.
-///
-/// @param author empty if it is not known
-/// @param time from the clock of the member that has accepted the request
 @NullMarked
-public record RolloutAction(Kind kind, Optional<Author> author, Instant time) {
+public final class RolloutAction {
 
     public enum Kind {
         APPROVE,
@@ -23,5 +23,51 @@ public record RolloutAction(Kind kind, Optional<Author> author, Instant time) {
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    private final Kind kind;
+    private final RolloutInfo.Action message;
+
+    private RolloutAction(Kind kind, RolloutInfo.Action message) {
+        this.kind = kind;
+        this.message = message;
+    }
+
+    /// Empty for an action of a later release.
+    static Stream<RolloutAction> of(RolloutInfo.Action message) {
+        return Stream.of(Kind.values())
+                .filter(kind -> kind.label().equals(message.getAction()))
+                .map(kind -> new RolloutAction(kind, message));
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /// Empty if it is not known.
+    public Optional<Author> author() {
+        return message.hasAuthor()
+                ? Optional.of(new Author(message.getAuthor(), message.getVerified()))
+                : Optional.empty();
+    }
+
+    /// From the clock of the member that has accepted the request.
+    public Instant time() {
+        return Instant.ofEpochMilli(message.getTimeMs());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RolloutAction action && message.equals(action.message);
+    }
+
+    @Override
+    public int hashCode() {
+        return message.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return kind.label() + author().map(each -> " by " + each).orElse("");
     }
 }

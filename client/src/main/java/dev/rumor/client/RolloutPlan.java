@@ -14,9 +14,15 @@ import org.jspecify.annotations.NullMarked;
 /// @param soak for how long the gates of a member must hold
 /// @param tolerated how many selected members may stay silent without pausing the rollout
 /// @param message the reason for the change; may be empty
+/// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
 @NullMarked
 public record RolloutPlan(
-        List<KeyChange> changes, List<RolloutStage> stages, Duration soak, int tolerated, String message) {
+        List<KeyChange> changes,
+        List<RolloutStage> stages,
+        Duration soak,
+        int tolerated,
+        String message,
+        List<String> services) {
 
     public static final String DEFAULT_STAGES = "1,10%,all";
     public static final Duration DEFAULT_SOAK = Duration.ofMinutes(1);
@@ -26,15 +32,20 @@ public record RolloutPlan(
         stages = List.copyOf(Arguments.allRequired(stages, "stages"));
         Arguments.required(soak, "soak");
         Arguments.required(message, "message");
+        services = List.copyOf(Arguments.allRequired(services, "services"));
     }
 
     /// A plan with the default stages and soak time, which tolerates no silent member.
     public static RolloutPlan of(List<KeyChange> changes) {
-        return new RolloutPlan(changes, RolloutStage.parseList(DEFAULT_STAGES), DEFAULT_SOAK, 0, "");
+        return new RolloutPlan(changes, RolloutStage.parseList(DEFAULT_STAGES), DEFAULT_SOAK, 0, "", List.of());
+    }
+
+    public RolloutPlan changes(List<KeyChange> newChanges) {
+        return new RolloutPlan(newChanges, stages, soak, tolerated, message, services);
     }
 
     public RolloutPlan stages(List<RolloutStage> newStages) {
-        return new RolloutPlan(changes, newStages, soak, tolerated, message);
+        return new RolloutPlan(changes, newStages, soak, tolerated, message, services);
     }
 
     /// See [RolloutStage#parseList].
@@ -43,14 +54,18 @@ public record RolloutPlan(
     }
 
     public RolloutPlan soak(Duration newSoak) {
-        return new RolloutPlan(changes, stages, newSoak, tolerated, message);
+        return new RolloutPlan(changes, stages, newSoak, tolerated, message, services);
     }
 
     public RolloutPlan tolerated(int silentMembers) {
-        return new RolloutPlan(changes, stages, soak, silentMembers, message);
+        return new RolloutPlan(changes, stages, soak, silentMembers, message, services);
     }
 
     public RolloutPlan message(String newMessage) {
-        return new RolloutPlan(changes, stages, soak, tolerated, newMessage);
+        return new RolloutPlan(changes, stages, soak, tolerated, newMessage, services);
+    }
+
+    public RolloutPlan services(List<String> names) {
+        return new RolloutPlan(changes, stages, soak, tolerated, message, names);
     }
 }

@@ -1,35 +1,60 @@
 package dev.rumor.client;
 
+import dev.rumor.client.wire.Labels;
+import dev.rumor.proto.client.v2.RolloutInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// The status of a rollout, with the evidence for its values and its next steps. A daemon of release 0.3 reports
-/// only the status.
-///
-/// @param coverage by key, for the keys that the client may get
-/// @param untestedKeys the number of keys that are [Coverage#UNTESTED], including hidden ones
-/// @param roles by the name of the host
-/// @param services those that the plan has named
-/// @param deployment empty for a plain rollout
-/// @param waitingFor completes the words "waiting for"; empty after the end
-/// @param awaitsApproval whether the rollout is paused until a client approves the current stage
-/// @param remaining the soak time that the current and the later stages still need
+/// A rollout as one node sees it: its plan, its hosts, the evidence for its values, and its next steps.
 @NullMarked
-public record RolloutReport(
-        RolloutStatus status,
-        Map<String, Coverage> coverage,
-        int untestedKeys,
-        Map<String, Role> roles,
-        List<String> services,
-        Optional<Deployment> deployment,
-        String waitingFor,
-        boolean awaitsApproval,
-        Duration remaining) {
+public final class RolloutReport {
+
+    public enum State {
+        RUNNING,
+        /// A selected member is silent, or the advancing member is away. Healthy members keep the staged values.
+        PAUSED,
+        /// The new values have become stable.
+        COMPLETED,
+        /// A member has reported a failure.
+        FAILED,
+        /// A client has ended the rollout.
+        ABORTED,
+        /// Another write or rollout of one of the keys has ended the rollout.
+        SUPERSEDED;
+
+        public boolean hasEnded() {
+            return this != RUNNING && this != PAUSED;
+        }
+
+        /// The name in JSON and in the client protocol.
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public enum HostState {
+        /// The stage of the member has not begun.
+        WAITING,
+        /// The stage has begun, and the member has not reported a result.
+        SOAKING,
+        HEALTHY,
+        /// The member has returned to the stable values.
+        FAILED,
+        /// The report of the member is overdue.
+        SILENT;
+
+        /// The name in JSON and in the client protocol.
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /// The evidence for the new value of one key.
     public enum Coverage {
@@ -60,43 +85,254 @@ public record RolloutReport(
         /// The host was in maintenance at the start, and gets no staged values.
         MAINTENANCE,
         /// The host has left the cluster since the start.
-        LEFT;
+        LEFT,
+        /// A job of the host for these keys does not run, so the host never counts as healthy.
+        STOPPED
+    }
 
-        /// The name in JSON and in the client protocol.
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
+    /// A member that the rollout has selected.
+    public static final class Host {
+
+        private final RolloutInfo.Host message;
+        private final HostState state;
+
+        private Host(RolloutInfo.Host message) {
+            this.message = message;
+            this.state = Labels.parseInRollout(HostState.values(), message.getState(), "state of a host");
+        }
+
+        public String name() {
+            return message.getName();
+        }
+
+        /// The index of the first stage that selects this member.
+        public int stage() {
+            return message.getStage();
+        }
+
+        public HostState state() {
+            return state;
+        }
+
+        /// Why the member has failed or is not awaited, or that it became healthy without a gate; otherwise empty.
+        public String reason() {
+            return message.getReason();
+        }
+
+        public Role role() {
+            return message.getHasStoppedJob() ? Role.STOPPED : Labels.parse(message.getRole(), Role.UNKNOWN);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Host host && message.equals(host.message);
+        }
+
+        @Override
+        public int hashCode() {
+            return message.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return name() + " " + state.label();
         }
     }
 
-    /// @param deadline when the daemon aborts the deployment
-    /// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
-    public record Deployment(boolean allowsUntested, Instant deadline, List<Integer> approvals) {
-        public Deployment {
-            approvals = List.copyOf(approvals);
+    /// The terms that a deployment adds to a rollout.
+    public static final class Deployment {
+
+        private final RolloutInfo.Deployment message;
+
+        private Deployment(RolloutInfo.Deployment message) {
+            this.message = message;
+        }
+
+        public boolean allowsUntested() {
+            return message.getAllowUntested();
+        }
+
+        /// When the daemon aborts the deployment.
+        public Instant deadline() {
+            return Instant.ofEpochMilli(message.getDeadlineMs());
+        }
+
+        /// The numbers of the stages after which the deployment waits for an approval, from 1.
+        public List<Integer> approvals() {
+            return message.getApproveAfterList();
         }
     }
 
-    public RolloutReport {
-        coverage = Map.copyOf(coverage);
-        roles = Map.copyOf(roles);
-        services = List.copyOf(services);
+    final RolloutInfo info;
+    private final State state;
+    private final List<RolloutStage> stages;
+    private final List<Host> hosts;
+    private final Map<String, Coverage> coverage;
+
+    /// @throws IllegalArgumentException if the message is invalid
+    RolloutReport(RolloutInfo info) {
+        this.info = info;
+        this.state = Labels.parseInRollout(State.values(), info.getState(), "state");
+        this.stages =
+                info.getPlan().getStagesList().stream().map(RolloutStage::parse).toList();
+        this.hosts = info.getHostsList().stream().map(Host::new).toList();
+        this.coverage = info.getCoverageMap().entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, each -> Labels.parse(each.getValue(), Coverage.UNKNOWN)));
     }
 
-    /// A report without knowledge of the users.
-    public static RolloutReport of(RolloutStatus status) {
-        return new RolloutReport(status, Map.of(), 0, Map.of(), List.of(), Optional.empty(), "", false, Duration.ZERO);
-    }
+    // --- the plan
 
     public String id() {
-        return status.id();
+        return info.getId();
+    }
+
+    /// Empty if it is not known.
+    public String author() {
+        return info.getAuthor();
+    }
+
+    /// Whether the author is the name of a token or certificate.
+    public boolean isAuthorVerified() {
+        return info.getAuthorVerified();
+    }
+
+    public String message() {
+        return info.getPlan().getMessage();
+    }
+
+    public Instant started() {
+        return Instant.ofEpochMilli(info.getStartedMs());
+    }
+
+    /// The changes of the keys that the client may get. Each call copies the values.
+    public List<KeyChange> changes() {
+        return info.getPlan().getChangesList().stream()
+                .map(KeyMessages::fromProtobuf)
+                .toList();
+    }
+
+    /// The keys of [#changes].
+    public List<String> keys() {
+        return info.getPlan().getChangesList().stream()
+                .map(each -> each.getKey())
+                .toList();
+    }
+
+    /// The number of the other keys. Unless it is zero, the message and the details of failures are hidden too,
+    /// because they can quote a value.
+    public int hiddenKeys() {
+        return info.getHiddenKeys();
+    }
+
+    public List<RolloutStage> stages() {
+        return stages;
+    }
+
+    public Duration soak() {
+        return Duration.ofMillis(info.getPlan().getSoakMs());
+    }
+
+    /// How many selected members may stay silent without pausing the rollout.
+    public int tolerated() {
+        return info.getPlan().getTolerated();
+    }
+
+    /// The services that the plan has named.
+    public List<String> services() {
+        return info.getServicesList();
+    }
+
+    /// Empty for a plain rollout.
+    public Optional<Deployment> deployment() {
+        return info.hasDeployment() ? Optional.of(new Deployment(info.getDeployment())) : Optional.empty();
+    }
+
+    /// Whether a selected member had a passing check at the start, or was the starting member and had a
+    /// `watch --exec`. Such a command on another member is a gate too, but is not known in advance.
+    public boolean hasGates() {
+        return info.getHasGates();
+    }
+
+    // --- the progress
+
+    public State state() {
+        return state;
+    }
+
+    /// Why the rollout is paused or has ended; may be empty.
+    public String reason() {
+        return info.getReason();
+    }
+
+    /// The index of the current or last stage in [#stages], from 0.
+    public int stage() {
+        return info.getStage();
+    }
+
+    /// The member that begins the next stage.
+    public String advancingMember() {
+        return info.getAdvancingMember();
+    }
+
+    /// All selected members, sorted by stage and name.
+    public List<Host> hosts() {
+        return hosts;
+    }
+
+    /// The members that a stage adds to the earlier ones.
+    public List<Host> hostsOf(int stageIndex) {
+        return hosts.stream().filter(host -> host.stage() == stageIndex).toList();
+    }
+
+    /// Completes the words "waiting for"; empty after the end.
+    public String waitingFor() {
+        return info.getWaitingFor();
+    }
+
+    /// Whether the rollout is paused until a client approves the current stage.
+    public boolean awaitsApproval() {
+        return info.getAwaitsApproval();
+    }
+
+    /// The soak time that the current and the later stages still need.
+    public Duration remaining() {
+        return Duration.ofMillis(info.getRemainingMs());
+    }
+
+    /// The requests with which clients have changed the rollout, the oldest first.
+    public List<RolloutAction> actions() {
+        return info.getActionsList().stream().flatMap(RolloutAction::of).toList();
+    }
+
+    /// Whether the reports differ in more than the remaining time.
+    public boolean hasChangedSince(RolloutReport earlier) {
+        return !earlier.info.equals(
+                info.toBuilder().setRemainingMs(earlier.info.getRemainingMs()).build());
+    }
+
+    // --- the result
+
+    public Optional<Instant> ended() {
+        return info.hasEndedMs() ? Optional.of(Instant.ofEpochMilli(info.getEndedMs())) : Optional.empty();
     }
 
     /// Whether the rollout has completed. A deployment must also have tested each key that has users, unless its
     /// plan allows untested keys.
     public boolean hasSucceeded() {
-        return status.state() == RolloutStatus.State.COMPLETED
-                && (untestedKeys == 0
-                        || deployment.map(Deployment::allowsUntested).orElse(true));
+        return state == State.COMPLETED
+                && (untestedKeys() == 0
+                        || deployment().map(Deployment::allowsUntested).orElse(true));
+    }
+
+    /// Whether a client has restored the previous values. The state remains `COMPLETED`.
+    public boolean isUndone() {
+        return actions().stream().anyMatch(each -> each.kind() == RolloutAction.Kind.UNDO);
+    }
+
+    /// By key, for the keys that the client may get.
+    public Map<String, Coverage> coverage() {
+        return coverage;
     }
 
     /// The keys with this coverage, sorted.
@@ -107,21 +343,23 @@ public record RolloutReport(
                 .toList();
     }
 
-    public Role roleOf(RolloutStatus.Host host) {
-        return roles.getOrDefault(host.name(), Role.MEMBER);
+    /// The number of keys that are [Coverage#UNTESTED], including hidden ones.
+    public int untestedKeys() {
+        return info.getUntestedKeys();
     }
 
-    /// Whether the reports differ in more than the remaining time.
-    public boolean hasChangedSince(RolloutReport earlier) {
-        return !earlier.equals(new RolloutReport(
-                status,
-                coverage,
-                untestedKeys,
-                roles,
-                services,
-                deployment,
-                waitingFor,
-                awaitsApproval,
-                earlier.remaining));
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RolloutReport report && info.equals(report.info);
+    }
+
+    @Override
+    public int hashCode() {
+        return info.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "rollout " + id() + " " + state.label() + (reason().isEmpty() ? "" : ": " + reason());
     }
 }

@@ -1074,39 +1074,19 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     // --- rollouts
 
     /// Changes keys in stages. The daemon advances the rollout, also when this client is closed.
-    public RolloutStatus startRollout(RolloutPlan plan) {
-        return startRollout(plan, List.of()).status();
-    }
-
-    /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
-    public RolloutReport startRollout(RolloutPlan plan, List<String> services) {
-        return rolloutClient().start(plan, services);
+    public RolloutReport startRollout(RolloutPlan plan) {
+        return rolloutClient().start(plan);
     }
 
     /// Starts a rollout of the values that differ, which their users must test. Follow it with [#awaitRolloutReport].
-    ///
-    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.4
     public DeployResult deploy(DeployPlan plan) {
-        return deploy(plan, List.of()).result();
-    }
-
-    /// Like [#deploy(DeployPlan)], and also returns the warnings.
-    ///
-    /// @param uncheckedSyntax at most 256 [patterns][SchemaRule#pattern] of keys whose values need not have
-    ///     the format of their extension, such as `.json`. Rules still apply
-    public DeployReport deploy(DeployPlan plan, List<String> uncheckedSyntax) {
-        return new LargeDeployment(this, rolloutClient(), plan, uncheckedSyntax).deploy(false);
+        return new LargeDeployment(this, rolloutClient(), plan).deploy(false);
     }
 
     /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing. It needs only the
     /// right `get`.
     public DeployResult planDeployment(DeployPlan plan) {
-        return planDeployment(plan, List.of()).result();
-    }
-
-    /// The dry run of [#deploy(DeployPlan, List)].
-    public DeployReport planDeployment(DeployPlan plan, List<String> uncheckedSyntax) {
-        return new LargeDeployment(this, rolloutClient(), plan, uncheckedSyntax).deploy(true);
+        return new LargeDeployment(this, rolloutClient(), plan).deploy(true);
     }
 
     /// Continues a deployment that waits for an approval.
@@ -1122,76 +1102,44 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return rolloutClient().undo(id, message);
     }
 
-    /// Like [#rollout], with the tests of the keys and the next steps.
-    public RolloutReport rolloutReport(String id) {
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this rollout
+    public RolloutReport rollout(String id) {
         return rolloutClient().call(RolloutVerb.STATUS, id);
     }
 
-    /// Like [#rollouts], with the tests of the keys and the next steps.
-    public List<RolloutReport> rolloutReports() {
-        return rolloutDetails().stream().map(RolloutDetails::report).toList();
-    }
-
-    /// Like [#rolloutReport], with the actions of clients.
-    public RolloutDetails rolloutDetails(String id) {
-        return rolloutClient().details(id);
-    }
-
-    /// Like [#rolloutReports], with the actions of clients.
-    public List<RolloutDetails> rolloutDetails() {
+    /// Returns the open rollouts and those that have ended recently, the newest first.
+    public List<RolloutReport> rollouts() {
         return rolloutClient().list();
     }
 
-    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this rollout
-    public RolloutStatus rollout(String id) {
-        return rolloutClient().call(RolloutVerb.STATUS, id).status();
-    }
-
-    /// Returns the open rollouts and those that have ended recently, the newest first.
-    public List<RolloutStatus> rollouts() {
-        return rolloutReports().stream().map(RolloutReport::status).toList();
-    }
-
     /// Ends a rollout. All members show the stable values.
-    public RolloutStatus abortRollout(String id) {
-        return rolloutClient().call(RolloutVerb.ABORT, id).status();
+    public RolloutReport abortRollout(String id) {
+        return rolloutClient().call(RolloutVerb.ABORT, id);
     }
 
     /// Continues a paused rollout. The daemon of this client then advances it.
-    public RolloutStatus resumeRollout(String id) {
-        return rolloutClient().call(RolloutVerb.RESUME, id).status();
+    public RolloutReport resumeRollout(String id) {
+        return rolloutClient().call(RolloutVerb.RESUME, id);
     }
 
     /// Like [#resumeRollout(String)], with a new number of members that may stay silent.
-    public RolloutStatus resumeRollout(String id, int tolerated) {
-        return rolloutClient().resume(id, tolerated).status();
+    public RolloutReport resumeRollout(String id, int tolerated) {
+        return rolloutClient().resume(id, tolerated);
     }
 
     /// Makes the new values stable without the remaining stages.
-    public RolloutStatus promoteRollout(String id) {
-        return rolloutClient().call(RolloutVerb.PROMOTE, id).status();
+    public RolloutReport promoteRollout(String id) {
+        return rolloutClient().call(RolloutVerb.PROMOTE, id);
     }
 
-    /// Waits until a rollout has ended, also while it is paused. Only [RolloutStatus.State#COMPLETED] is a success.
-    public RolloutStatus awaitRollout(String id) {
-        return awaitRollout(id, status -> {});
+    /// Waits until a rollout has ended, also while it is paused. Check the result with [RolloutReport#hasSucceeded].
+    public RolloutReport awaitRolloutReport(String id) {
+        return awaitRolloutReport(id, report -> {});
     }
 
-    /// @param progress receives the current status, later ones, and the result, on the calling thread
-    public RolloutStatus awaitRollout(String id, Consumer<? super RolloutStatus> progress) {
-        return rolloutClient().awaitStatus(id, progress);
-    }
-
-    /// Like [#awaitRollout(String, Consumer)], and also reports each second of the remaining time. Check the result
-    /// with [RolloutReport#hasSucceeded].
+    /// @param progress receives the current report, each change, each second of the remaining time, and the result, on
+    ///     the calling thread
     public RolloutReport awaitRolloutReport(String id, Consumer<? super RolloutReport> progress) {
-        Arguments.required(progress, "progress");
-        return awaitRolloutDetails(id, details -> progress.accept(details.report()))
-                .report();
-    }
-
-    /// Like [#awaitRolloutReport], with the actions of clients.
-    public RolloutDetails awaitRolloutDetails(String id, Consumer<? super RolloutDetails> progress) {
         return rolloutClient().await(id, progress);
     }
 

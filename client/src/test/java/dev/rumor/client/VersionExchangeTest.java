@@ -108,17 +108,9 @@ class VersionExchangeTest {
     void release03CannotIgnoreAPartOfADeployment() {
         List.of(AskedCase.DEPLOYMENT, AskedCase.USAGE, AskedCase.FORGET, AskedCase.SCHEMA)
                 .forEach(each -> refuse(each, "unknown"));
-        DeployPlan plan = DeployPlan.of(List.of(KeyChange.delete("a")));
         try (RumorClient client = connect()) {
             List<ThrowingCallable> requests = List.of(
-                    () -> client.deploy(plan),
-                    () -> client.planDeployment(plan),
-                    () -> client.startRollout(plan.rollout(), List.of("web")),
-                    () -> client.approveRollout("r1"),
-                    () -> client.undoRollout("r1", ""),
-                    () -> client.usage("a", false),
-                    () -> client.forgetReader("a", false, "curl", ""),
-                    client::schemas);
+                    () -> client.usage("a", false), () -> client.forgetReader("a", false, "curl", ""), client::schemas);
             requests.forEach(each -> assertThatThrownBy(each)
                     .hasMessageEndingWith("upgrade it to 0.7")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE));

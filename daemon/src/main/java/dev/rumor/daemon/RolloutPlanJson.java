@@ -12,7 +12,6 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.json.JsonStreams;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.consul.syntax.JsonFields;
-import dev.rumor.http.api.PlanReader;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,15 +38,15 @@ final class RolloutPlanJson {
     private RolloutPlanJson() {}
 
     /// @throws IllegalArgumentException with a sentence for the user
-    static DeployPlan rollout(byte[] body) {
+    static RolloutPlan rollout(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
-        DeployPlan plan = commonFields(json);
+        RolloutPlan plan = commonFields(json);
         json.refuseOthers("the fields are changes, stages, soak, tolerate, services and message");
         return plan;
     }
 
     /// @throws IllegalArgumentException with a sentence for the user
-    static PlanReader.Deployment deployment(byte[] body) {
+    static DeployPlan deployment(byte[] body) {
         JsonFields json = JsonFields.parse(JSON, body);
         // The flags come first, because a change refuses the fields that were not read.
         Map<String, KeyAttributes> flags = new HashMap<>();
@@ -56,18 +55,17 @@ final class RolloutPlanJson {
                 flags.put(change.text("key"), KeyAttributes.NONE.withFlags(change.unsigned("flags")));
             }
         }
-        DeployPlan plan = commonFields(json)
+        DeployPlan plan = DeployPlan.of(commonFields(json))
                 .attributes(flags)
                 .deadline(json.has("deadline") ? Quantity.parseTimeout(json.text("deadline")) : Duration.ZERO)
                 .allowUntested(json.flag("allow_untested"))
-                .approveAfter(json.integers("approve_after"));
-        List<String> uncheckedSyntax = json.texts("skip_syntax_check");
+                .approveAfter(json.integers("approve_after"))
+                .skipSyntaxCheck(json.texts("skip_syntax_check"));
         json.refuseOthers(
                 "the fields are changes, stages, soak, tolerate, services, message, prune, deadline,"
                         + " skip_syntax_check, allow_untested and approve_after",
                 "prune");
-        return new PlanReader.Deployment(
-                json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan, uncheckedSyntax);
+        return json.has("prune") ? plan.prune(prune(json.object("prune"))) : plan;
     }
 
     private static DeployPlan.Prune prune(JsonFields json) {
@@ -77,14 +75,14 @@ final class RolloutPlanJson {
         return prune;
     }
 
-    private static DeployPlan commonFields(JsonFields json) {
-        RolloutPlan plan = new RolloutPlan(
+    private static RolloutPlan commonFields(JsonFields json) {
+        return new RolloutPlan(
                 json.objects("changes").stream().map(RolloutPlanJson::change).toList(),
                 RolloutStage.parseList(json.has("stages") ? json.text("stages") : RolloutPlan.DEFAULT_STAGES),
                 json.has("soak") ? Quantity.parseTimeout(json.text("soak")) : RolloutPlan.DEFAULT_SOAK,
                 json.integer("tolerate"),
-                unicode(json, "message"));
-        return DeployPlan.of(plan).services(json.texts("services"));
+                unicode(json, "message"),
+                json.texts("services"));
     }
 
     private static KeyChange change(JsonFields json) {

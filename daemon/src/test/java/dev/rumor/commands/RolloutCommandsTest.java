@@ -263,7 +263,6 @@ class RolloutCommandsTest {
         for (String command : List.of("list", "status " + id, "status --follow " + id)) {
             assertThat(run(0, "rollout " + command + " --json")).contains("{\"action\":\"undo\"");
         }
-        assertThat(client.rolloutDetails(id).actions())
-                .isEqualTo(node.rolloutDetails(id).actions());
+        assertThat(client.rollout(id).actions()).isEqualTo(node.rollout(id).actions());
     }
 }

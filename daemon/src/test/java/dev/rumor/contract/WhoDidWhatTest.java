@@ -220,7 +220,7 @@ class WhoDidWhatTest {
         assertRecorded(startRollout("rollouts", "\"soak\": \"1h\""), "promote ", "undo ");
 
         String id = startRollout("deployments", "\"soak\": \"1ms\", \"approve_after\": [1], \"allow_untested\": true");
-        await().until(() -> node.rumor().rolloutReport(id).awaitsApproval());
+        await().until(() -> node.rumor().rollout(id).awaitsApproval());
         assertRecorded(id, "approve manager");
     }
 }

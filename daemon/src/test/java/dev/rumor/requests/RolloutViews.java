@@ -1,6 +1,6 @@
 package dev.rumor.requests;
 
-import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.security.Rights;
 import dev.rumor.keys.history.KeyHistory;
 import dev.rumor.state.Replica;
@@ -11,11 +11,11 @@ public final class RolloutViews {
 
     private RolloutViews() {}
 
-    public static List<RolloutDetails> list(Replica replica) {
+    public static List<RolloutReport> list(Replica replica) {
         KeyHistory history = new KeyHistory(replica.history(), null, null, null);
         return replica.rollouts().list().stream()
                 .map(each -> new RolloutView(each, Rights.ALL, history)
-                        .details(replica.rollouts().steps(each.id())))
+                        .report(replica.rollouts().steps(each.id())))
                 .toList();
     }
 }

@@ -25,13 +25,4 @@ public enum RolloutVerb {
     public boolean hasPlan() {
         return this == START || this == DEPLOY || this == DRY_RUN;
     }
-
-    /// Whether a daemon of release 0.3 would not understand the whole request.
-    public boolean needsDeployments(boolean hasServices) {
-        return switch (this) {
-            case START -> hasServices;
-            case LIST, STATUS, PROGRESS, ABORT, RESUME, PROMOTE -> false;
-            case DEPLOY, DRY_RUN, APPROVE, UNDO -> true;
-        };
-    }
 }

@@ -1,6 +1,6 @@
 package dev.rumor.host;
 
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.State;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package dev.rumor.metrics;
 
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.State;
 import dev.rumor.host.RolloutCounts;
 import java.util.Map;
 import java.util.Optional;

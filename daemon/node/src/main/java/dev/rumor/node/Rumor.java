@@ -16,7 +16,6 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ConsumerOptions;
 import dev.rumor.client.ConsumerStatus;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
@@ -45,10 +44,8 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertReport;
 import dev.rumor.client.Reverted;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.RunningConsumer;
 import dev.rumor.client.SchemaReport;
@@ -73,7 +70,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// A node that runs inside an application. Several nodes in one process share their threads.
@@ -478,59 +474,44 @@ public final class Rumor implements AutoCloseable {
     /// ```java
     /// var changes = List.of(KeyChange.set("limits/rate", "200".getBytes(UTF_8)));
     /// String id = rumor.startRollout(RolloutPlan.of(changes).stages("1,10%,all")).join().id();
-    /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
+    /// boolean isStable = rumor.awaitRolloutReport(id).join().hasSucceeded();
     /// ```
-    public CompletableFuture<RolloutStatus> startRollout(RolloutPlan plan) {
-        return forApplication(session.rollouts()
-                .start(requireNonNull(plan, "plan"), note("").user())
-                .thenApply(RolloutReport::status));
+    public CompletableFuture<RolloutReport> startRollout(RolloutPlan plan) {
+        return forApplication(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()));
     }
 
     /// @throws RumorException if the node does not know this rollout
-    public RolloutStatus rollout(String id) {
-        return rolloutReport(id).status();
+    public RolloutReport rollout(String id) {
+        return await(session.rollouts().status(requireNonNull(id, "id")));
     }
 
     /// Returns the open rollouts and those that have ended recently, the newest first.
-    public List<RolloutStatus> rollouts() {
-        return rolloutReports().stream().map(RolloutReport::status).toList();
+    public List<RolloutReport> rollouts() {
+        return await(session.rollouts().list());
     }
 
-    /// Completes when the rollout has ended, successfully or not. A paused rollout has not ended.
-    public CompletableFuture<RolloutStatus> awaitRollout(String id) {
-        return awaitEnd(id, RolloutReport::status);
-    }
-
-    private <T> CompletableFuture<T> awaitEnd(String id, Function<RolloutReport, T> part) {
+    /// Completes when the rollout has ended. A paused rollout has not ended. Check the result with
+    /// [RolloutReport#hasSucceeded].
+    public CompletableFuture<RolloutReport> awaitRolloutReport(String id) {
         CompletableFuture<RolloutReport> end = session.rollouts().awaitEnd(requireNonNull(id, "id"));
-        CompletableFuture<T> result = forApplication(end.thenApply(part));
-        result.whenComplete((status, failure) -> end.cancel(false));
+        CompletableFuture<RolloutReport> result = forApplication(end);
+        result.whenComplete((report, failure) -> end.cancel(false));
         return result;
     }
 
     /// Ends a rollout. All members show the stable values.
-    public CompletableFuture<RolloutStatus> abortRollout(String id) {
-        return statusOf(session.rollouts().abort(requireNonNull(id, "id"), note("").user()));
+    public CompletableFuture<RolloutReport> abortRollout(String id) {
+        return forApplication(session.rollouts().abort(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Makes this node the member that advances a rollout.
-    public CompletableFuture<RolloutStatus> resumeRollout(String id) {
-        return statusOf(session.rollouts().resume(requireNonNull(id, "id"), note("").user()));
+    public CompletableFuture<RolloutReport> resumeRollout(String id) {
+        return forApplication(session.rollouts().resume(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Makes the values of a rollout stable without the remaining stages.
-    public CompletableFuture<RolloutStatus> promoteRollout(String id) {
-        return statusOf(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
-    }
-
-    private static CompletableFuture<RolloutStatus> statusOf(CompletableFuture<RolloutDetails> details) {
-        return forApplication(details.thenApply(RolloutDetails::status));
-    }
-
-    /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
-    public CompletableFuture<RolloutReport> startRollout(RolloutPlan plan, List<String> services) {
-        requireNonNull(plan, "plan");
-        return forApplication(session.rollouts().start(plan, requireNonNull(services, "services"), note("").user()));
+    public CompletableFuture<RolloutReport> promoteRollout(String id) {
+        return forApplication(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Starts a rollout of the values that differ, which their users must test. Follow it with [#awaitRolloutReport].
@@ -538,64 +519,21 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.rollouts().deploy(requireNonNull(plan, "plan"), note("").user()));
     }
 
-    /// Like [#deploy(DeployPlan)], and also returns the warnings.
-    ///
-    /// @param uncheckedSyntax at most 256 [patterns][SchemaRule#pattern] of keys whose values need not have
-    ///     the format of their extension, such as `.json`. Rules still apply
-    public CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax) {
-        List<String> patterns = List.copyOf(requireNonNull(uncheckedSyntax, "uncheckedSyntax"));
-        return forApplication(session.rollouts().deploy(requireNonNull(plan, "plan"), patterns, note("").user()));
-    }
-
     /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
     public CompletableFuture<DeployResult> planDeployment(DeployPlan plan) {
         return forApplication(session.rollouts().plan(requireNonNull(plan, "plan"), note("").user()));
     }
 
-    /// The dry run of [#deploy(DeployPlan, List)].
-    public CompletableFuture<DeployReport> planDeployment(DeployPlan plan, List<String> uncheckedSyntax) {
-        List<String> patterns = List.copyOf(requireNonNull(uncheckedSyntax, "uncheckedSyntax"));
-        return forApplication(session.rollouts().plan(requireNonNull(plan, "plan"), patterns, note("").user()));
-    }
-
     /// Continues a deployment that waits for an approval.
     public CompletableFuture<RolloutReport> approveRollout(String id) {
-        return forApplication(session.rollouts()
-                .approve(requireNonNull(id, "id"), note("").user())
-                .thenApply(RolloutDetails::report));
+        return forApplication(session.rollouts().approve(requireNonNull(id, "id"), note("").user()));
     }
 
     /// Writes the values that a completed rollout has replaced, unless one of its keys has changed since.
     ///
     /// @param message for the history; may be empty
     public CompletableFuture<RolloutReport> undoRollout(String id, String message) {
-        return forApplication(
-                session.rollouts().undo(requireNonNull(id, "id"), note(message)).thenApply(RolloutDetails::report));
-    }
-
-    /// Like [#rollout], with the tests of the keys and the next steps.
-    public RolloutReport rolloutReport(String id) {
-        return rolloutDetails(id).report();
-    }
-
-    /// Like [#rolloutReport], with the actions of clients.
-    public RolloutDetails rolloutDetails(String id) {
-        return await(session.rollouts().status(requireNonNull(id, "id")));
-    }
-
-    /// Like [#rollouts], with the tests of the keys and the next steps.
-    public List<RolloutReport> rolloutReports() {
-        return rolloutDetails().stream().map(RolloutDetails::report).toList();
-    }
-
-    /// Like [#rolloutReports], with the actions of clients.
-    public List<RolloutDetails> rolloutDetails() {
-        return await(session.rollouts().list());
-    }
-
-    /// Like [#awaitRollout]. Check the result with [RolloutReport#hasSucceeded].
-    public CompletableFuture<RolloutReport> awaitRolloutReport(String id) {
-        return awaitEnd(id, report -> report);
+        return forApplication(session.rollouts().undo(requireNonNull(id, "id"), note(message)));
     }
 
     // --- users and rules

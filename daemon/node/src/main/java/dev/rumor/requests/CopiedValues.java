@@ -2,7 +2,6 @@ package dev.rumor.requests;
 
 import dev.rumor.client.DeployPlan;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutPlan;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,19 +23,6 @@ final class CopiedValues {
     }
 
     static DeployPlan of(DeployPlan plan) {
-        RolloutPlan rollout = plan.rollout();
-        return new DeployPlan(
-                new RolloutPlan(
-                        of(rollout.changes()),
-                        rollout.stages(),
-                        rollout.soak(),
-                        rollout.tolerated(),
-                        rollout.message()),
-                plan.attributes(),
-                plan.services(),
-                plan.prune(),
-                plan.deadline(),
-                plan.allowsUntested(),
-                plan.approvals());
+        return plan.changes(of(plan.changes()));
     }
 }

@@ -12,6 +12,7 @@ import dev.rumor.client.text.ManifestKey;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.wire.rollouts.RolloutMapper;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +114,7 @@ final class DeployDiff {
         return changes;
     }
 
-    DeployResult result(Optional<RolloutReport> rollout, boolean isDryRun) {
-        return new DeployResult(rollout, previous, unchanged, isDryRun);
+    DeployResult result(Optional<RolloutReport> rollout, boolean isDryRun, List<String> warnings) {
+        return RolloutMapper.result(rollout, previous, unchanged, isDryRun, warnings);
     }
 }

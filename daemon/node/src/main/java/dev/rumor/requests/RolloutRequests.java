@@ -6,13 +6,12 @@ import dev.rumor.api.Rollouts;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.wire.Labels;
 import dev.rumor.host.Callback;
 import dev.rumor.keys.history.Authorship;
 import dev.rumor.keys.replica.MemberEntries.Known;
@@ -42,25 +41,24 @@ import java.util.stream.Collectors;
 record RolloutRequests(NodeRequests parts, ClientSession session, Principal client) implements Rollouts {
 
     @Override
-    public CompletableFuture<RolloutReport> start(RolloutPlan plan, List<String> services, String user) {
-        return session.start(answer ->
-                new RolloutStart(this, DeployPlan.of(plan).services(services), List.of(), user).start(answer));
+    public CompletableFuture<RolloutReport> start(RolloutPlan plan, String user) {
+        return session.start(answer -> new RolloutStart(this, DeployPlan.of(plan), user).start(answer));
     }
 
     @Override
-    public CompletableFuture<DeployReport> deploy(DeployPlan plan, List<String> uncheckedSyntax, String user) {
+    public CompletableFuture<DeployResult> deploy(DeployPlan plan, String user) {
         return session.start(answer -> {
             Attributes by = authorship(user, "");
-            answer.thenAccept(report -> parts.node()
+            answer.thenAccept(result -> parts.node()
                     .tryPost(() -> new FailedRollouts(parts)
-                            .deployed(plan, report.result().rollout().map(RolloutReport::id), by)));
-            new RolloutStart(this, plan, uncheckedSyntax, user).deploy(false, answer);
+                            .deployed(plan, result.rollout().map(RolloutReport::id), by)));
+            new RolloutStart(this, plan, user).deploy(false, answer);
         });
     }
 
     @Override
-    public CompletableFuture<DeployReport> plan(DeployPlan plan, List<String> uncheckedSyntax, String user) {
-        return session.start(answer -> new RolloutStart(this, plan, uncheckedSyntax, user).deploy(true, answer));
+    public CompletableFuture<DeployResult> plan(DeployPlan plan, String user) {
+        return session.start(answer -> new RolloutStart(this, plan, user).deploy(true, answer));
     }
 
     Attributes authorship(String user, String message) {
@@ -72,12 +70,12 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> status(String id) {
-        return session.query(answer -> whenReady(answer, () -> answer.succeeded(details(find(id)))));
+    public CompletableFuture<RolloutReport> status(String id) {
+        return session.query(answer -> whenReady(answer, () -> answer.succeeded(report(find(id)))));
     }
 
     @Override
-    public CompletableFuture<List<RolloutDetails>> list() {
+    public CompletableFuture<List<RolloutReport>> list() {
         return session.query(answer -> whenReady(answer, () -> answer.succeeded(listNow())));
     }
 
@@ -92,24 +90,24 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                         .collect(Collectors.toSet()))));
     }
 
-    private List<RolloutDetails> listNow() {
+    private List<RolloutReport> listNow() {
         return parts.keys().rollouts().list().stream()
                 .map(this::view)
                 .filter(RolloutView::isVisible)
-                .map(this::details)
+                .map(this::report)
                 .toList();
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> abort(String id, String user) {
+    public CompletableFuture<RolloutReport> abort(String id, String user) {
         return control(
                 id,
-                state -> state.hasEnded() && state != RolloutStatus.State.COMPLETED,
+                state -> state.hasEnded() && state != RolloutReport.State.COMPLETED,
                 engine -> engine.abort(id, authorship(user, "")));
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> resume(String id, OptionalInt tolerated, String user) {
+    public CompletableFuture<RolloutReport> resume(String id, OptionalInt tolerated, String user) {
         if (tolerated.orElse(0) < 0) {
             return CompletableFuture.failedFuture(new NodeException(
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
@@ -124,20 +122,20 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> promote(String id, String user) {
-        return control(id, RolloutStatus.State.COMPLETED::equals, engine -> {
+    public CompletableFuture<RolloutReport> promote(String id, String user) {
+        return control(id, RolloutReport.State.COMPLETED::equals, engine -> {
             requireSet(id, "promoting");
             return engine.promote(id, authorship(user, ""));
         });
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> approve(String id, String user) {
+    public CompletableFuture<RolloutReport> approve(String id, String user) {
         return control(id, any -> true, engine -> engine.approve(id, authorship(user, "")));
     }
 
     @Override
-    public CompletableFuture<RolloutDetails> undo(String id, WriteNote note) {
+    public CompletableFuture<RolloutReport> undo(String id, WriteNote note) {
         return session.start(answer -> whenReady(answer, () -> {
             find(id, ", and " + RolloutEngine.REVERT_ADVICE);
             findToControl(id);
@@ -161,7 +159,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return CompletableFuture.supplyAsync(check, Thread::startVirtualThread);
     }
 
-    private void undo(String id, WriteNote note, UndoCheck check, Answer<RolloutDetails> answer) {
+    private void undo(String id, WriteNote note, UndoCheck check, Answer<RolloutReport> answer) {
         RolloutView view = findToControl(id);
         check.beforeWrite(id).ifPresent(refusal -> {
             throw refusal;
@@ -203,21 +201,22 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return view;
     }
 
-    private CompletableFuture<RolloutDetails> control(
-            String id, Predicate<RolloutStatus.State> hasWorked, Function<RolloutEngine, Preparation> request) {
+    private CompletableFuture<RolloutReport> control(
+            String id, Predicate<RolloutReport.State> hasWorked, Function<RolloutEngine, Preparation> request) {
         return control(id, hasWorked, Runnable::run, request);
     }
 
-    private CompletableFuture<RolloutDetails> control(
+    private CompletableFuture<RolloutReport> control(
             String id,
-            Predicate<RolloutStatus.State> hasWorked,
+            Predicate<RolloutReport.State> hasWorked,
             Consumer<Runnable> followUp,
             Function<RolloutEngine, Preparation> request) {
         return session.start(answer -> whenReady(answer, () -> {
             RolloutView view = findToControl(id);
-            RolloutStatus.State state = view.status().state();
+            RolloutProgress.Phase state = view.rollout().phase();
             if (state.hasEnded()) {
-                throw NodeException.conditionFailed("the rollout " + id + " has already ended: " + state.label(), null);
+                throw NodeException.conditionFailed(
+                        "the rollout " + id + " has already ended: " + Labels.label(state), null);
             }
             submit(id, hasWorked, followUp, engine -> checked(request.apply(engine), view), answer);
         }));
@@ -226,7 +225,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     /// A refusal can quote the failure of a member.
     private static Preparation checked(Preparation prepared, RolloutView view) {
         if (prepared instanceof Preparation.Rejected refusal && refusal.kind() == Preparation.Rejected.Kind.INVALID) {
-            boolean isHidden = view.status().hiddenKeys() > 0;
+            boolean isHidden = view.hidesKeys();
             String reason = view.withoutOutput(refusal.reason());
             throw NodeException.conditionFailed(
                     isHidden ? "the state of the rollout does not allow this request" : reason, null);
@@ -238,20 +237,19 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     /// @param followUp runs after the write, even if the client has gone away, and receives the task that answers
     private void submit(
             String id,
-            Predicate<RolloutStatus.State> hasWorked,
+            Predicate<RolloutReport.State> hasWorked,
             Consumer<Runnable> followUp,
             Function<RolloutEngine, Preparation> request,
-            Answer<RolloutDetails> answer) {
+            Answer<RolloutReport> answer) {
         Runnable reply = () -> answer.run(_ -> {
-            RolloutDetails details = details(stored(id));
-            RolloutStatus status = details.status();
-            if (!hasWorked.test(status.state())) {
+            RolloutReport report = report(stored(id));
+            if (!hasWorked.test(report.state())) {
                 throw new NodeException(
                         ErrorCode.OUTCOME_UNKNOWN,
                         "the node has stored the request, but the state of the rollout " + id + " is "
-                                + status.state().label());
+                                + report.state().label());
             }
-            answer.succeeded(details);
+            answer.succeeded(report);
         });
         parts.keys()
                 .rollouts()
@@ -283,8 +281,8 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return TerminalText.escape(author) + " at " + client.address();
     }
 
-    private RolloutDetails details(RolloutView view) {
-        return view.details(parts.keys().rollouts().steps(view.rollout().id()));
+    RolloutReport report(RolloutView view) {
+        return view.report(parts.keys().rollouts().steps(view.rollout().id()));
     }
 
     RolloutView stored(String id) {
@@ -297,18 +295,11 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     }
 
     @Override
-    public CompletableFuture<RolloutReport> awaitChange(RolloutReport since) {
-        return await(since.id(), report -> report.hasChangedSince(since));
-    }
-
-    @Override
     public CompletableFuture<RolloutReport> awaitEnd(String id) {
-        return await(id, report -> report.status().state().hasEnded());
-    }
-
-    private CompletableFuture<RolloutReport> await(String id, Predicate<RolloutReport> condition) {
-        Consumer<Answer<RolloutReport>> check =
-                answer -> Optional.of(find(id).report()).filter(condition).ifPresent(answer::succeeded);
+        Consumer<Answer<RolloutReport>> check = answer -> Optional.of(find(id))
+                .filter(view -> view.rollout().phase().hasEnded())
+                .map(this::report)
+                .ifPresent(answer::succeeded);
         RolloutMonitor monitor = parts.rollouts().monitor();
         return session.start(answer -> whenReady(answer, () -> monitor.await(answer, () -> answer.run(check))));
     }

@@ -2,7 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -56,13 +56,13 @@ final class RolloutStart {
     /// Null for a dry run and a plain rollout.
     private DeployQueue.@Nullable Place place;
 
-    RolloutStart(RolloutRequests requests, DeployPlan plan, List<String> uncheckedSyntax, String user) {
+    RolloutStart(RolloutRequests requests, DeployPlan plan, String user) {
         this.requests = requests;
         this.parts = requests.parts();
         this.rollouts = parts.keys().rollouts();
         this.plan = CopiedValues.of(plan);
         this.by = requests.authorship(user, plan.rollout().message());
-        this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(uncheckedSyntax));
+        this.skipsSyntax = Checks.parse(() -> KeyPattern.anyOf(plan.uncheckedSyntax()));
     }
 
     /// Starts a plain rollout, which uses only the changes, the stages and the services of the plan.
@@ -70,14 +70,14 @@ final class RolloutStart {
         Rights rights = rights();
         check(change -> rights.changeDenial(change.key(), change.expected().isPresent()));
         requests.whenReady(answer, () -> {
-            if (!plan.services().isEmpty()) {
+            if (!plan.rollout().services().isEmpty()) {
                 requireVersion("a rollout with services");
             }
             prepare(plan.changes(), null, answer, request -> submit(request, answer, answer::succeeded));
         });
     }
 
-    void deploy(boolean isDryRun, Answer<DeployReport> answer) {
+    void deploy(boolean isDryRun, Answer<DeployResult> answer) {
         Function<String, Optional<String>> denial =
                 isDryRun ? key -> rights().denial(Rights.Action.GET, key) : rights()::deployDenial;
         check(change -> denial.apply(change.key()));
@@ -94,7 +94,7 @@ final class RolloutStart {
         });
     }
 
-    private void compare(boolean isDryRun, Answer<DeployReport> answer) {
+    private void compare(boolean isDryRun, Answer<DeployResult> answer) {
         requests.requireContact("a deployment");
         List<String> open = openRollouts();
         // A large prefix must not delay the event loop.
@@ -116,10 +116,10 @@ final class RolloutStart {
                 .toList();
     }
 
-    private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployReport> answer) {
+    private void deploy(DeployDiff diff, boolean isDryRun, Answer<DeployResult> answer) {
         refuseDuringRollout(diff);
         if (diff.changes().isEmpty()) {
-            answer.succeeded(new DeployReport(diff.result(Optional.empty(), isDryRun), List.of()));
+            answer.succeeded(diff.result(Optional.empty(), isDryRun, List.of()));
             return;
         }
         List<Integer> approvals = plan.approvals().stream()
@@ -128,7 +128,7 @@ final class RolloutStart {
                 .sorted()
                 .toList();
         // Otherwise, the right `deploy` could avoid each test by naming a service that does not use the keys.
-        boolean guardsOtherServices = !plan.services().isEmpty()
+        boolean guardsOtherServices = !plan.rollout().services().isEmpty()
                 && diff.changes().stream().anyMatch(each -> !rights().allows(Rights.Action.SET, each.key()));
         RolloutRequest.Deployment terms =
                 new RolloutRequest.Deployment(plan.allowsUntested(), plan.deadline(), approvals, guardsOtherServices);
@@ -137,8 +137,8 @@ final class RolloutStart {
                 requireCare(request);
             }
             checkReaders(request, answer, warnings -> {
-                Consumer<RolloutReport> succeed = report ->
-                        answer.succeeded(new DeployReport(diff.result(Optional.of(report), isDryRun), warnings));
+                Consumer<RolloutReport> succeed =
+                        report -> answer.succeeded(diff.result(Optional.of(report), isDryRun, warnings));
                 if (isDryRun) {
                     succeed.accept(preview(request));
                 } else {
@@ -173,7 +173,7 @@ final class RolloutStart {
             Checks.key(plan.changes().get(k).key(), k);
             Checks.allow(denial.apply(plan.changes().get(k)), k);
         }
-        plan.services().forEach(name -> Checks.parse(() -> ServiceLimits.serviceName(name)));
+        plan.rollout().services().forEach(name -> Checks.parse(() -> ServiceLimits.serviceName(name)));
     }
 
     /// The dry run of such a client predicts its own deployment. Any other client previews the deployment of a client
@@ -253,7 +253,14 @@ final class RolloutStart {
         List<String> stages =
                 rollout.stages().stream().map(RolloutStage::toString).toList();
         return new RolloutRequest(
-                drafts, stages, rollout.soak(), rollout.tolerated(), by, uses, plan.services(), terms);
+                drafts,
+                stages,
+                rollout.soak(),
+                rollout.tolerated(),
+                by,
+                uses,
+                plan.rollout().services(),
+                terms);
     }
 
     private Draft draft(KeyChange change) {
@@ -268,7 +275,7 @@ final class RolloutStart {
         } else if (preview.refusal() instanceof Preparation.ConditionFailed failed) {
             throw KeyMapper.failure(failed);
         }
-        return requests.view(Objects.requireNonNull(preview.plan())).report();
+        return requests.view(Objects.requireNonNull(preview.plan())).report(List.of());
     }
 
     private void submit(RolloutRequest request, Answer<?> answer, Consumer<RolloutReport> succeed) {
@@ -277,6 +284,6 @@ final class RolloutStart {
         rollouts.submit(
                 engine -> engine.start(id, request),
                 isPlain ? ClusterVersion.V0_3 : ClusterVersion.V0_4,
-                answer.then(written -> succeed.accept(requests.stored(id).report())));
+                answer.then(written -> succeed.accept(requests.report(requests.stored(id)))));
     }
 }

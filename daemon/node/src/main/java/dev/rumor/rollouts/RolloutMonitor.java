@@ -2,7 +2,7 @@ package dev.rumor.rollouts;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.State;
 import dev.rumor.client.text.ShortList;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.host.RolloutCounts;

@@ -14,7 +14,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
@@ -215,8 +215,8 @@ class RestoredClusterTest extends BackupNodes {
             assertThat(each.list("")).map(KeyValue::key).containsExactly("done", "rate");
             assertThat(each.instances("web")).isEmpty();
             assertThat(get(each, "rate")).isEqualTo("stable");
-            assertThat(each.rollout(completed).state()).isEqualTo(RolloutStatus.State.COMPLETED);
-            assertThat(each.rollout(open).state()).isEqualTo(RolloutStatus.State.ABORTED);
+            assertThat(each.rollout(completed).state()).isEqualTo(RolloutReport.State.COMPLETED);
+            assertThat(each.rollout(open).state()).isEqualTo(RolloutReport.State.ABORTED);
             assertThat(each.rollout(open).reason()).contains("restored from a backup");
         }
         assertThat(values(first, "up")).containsExactly("yes");

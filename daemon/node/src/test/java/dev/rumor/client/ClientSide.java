@@ -12,7 +12,6 @@ import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.RevertRequest;
-import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.SchemaRequest;
 import dev.rumor.proto.client.v2.SchemaSpec;
@@ -21,7 +20,7 @@ import dev.rumor.proto.client.v2.ServiceRequest;
 import dev.rumor.proto.client.v2.UsageReply;
 import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteRequest;
-import dev.rumor.wire.mapping.RolloutCall;
+import dev.rumor.wire.rollouts.RolloutCall;
 import java.util.List;
 import java.util.Map;
 
@@ -33,7 +32,7 @@ public final class ClientSide {
 
     public static RolloutRequest encode(RolloutCall call) {
         RolloutRequest.Builder request = call.plan()
-                .map(plan -> RolloutMessages.request(call.action(), plan, call.uncheckedSyntax()))
+                .map(plan -> RolloutMessages.request(call.action(), plan))
                 .orElseGet(() -> RolloutMessages.request(call.action(), call.rollout()));
         call.tolerated().ifPresent(request::setTolerated);
         return request.setRollout(call.rollout()).setMessage(call.message()).build();
@@ -87,14 +86,6 @@ public final class ClientSide {
 
     public static SchemaRequest.Builder schemaRequest(String message, Wait wait) {
         return SchemaMessages.change(message, wait);
-    }
-
-    public static RolloutReport report(RolloutInfo info, List<KeyChange> knownChanges) {
-        return RolloutMessages.report(info, knownChanges);
-    }
-
-    public static RolloutStatus decode(RolloutInfo info, List<KeyChange> knownChanges) {
-        return RolloutMessages.fromProtobuf(info, knownChanges);
     }
 
     public static MemberDiagnosis decode(DiagnosisReply reply) {

@@ -59,7 +59,7 @@ class CallbacksTest {
                 .stages("all")
                 .soak(Duration.ZERO);
         CompletableFuture<?> stored = isRollout
-                ? node.startRollout(plan).thenCompose(started -> node.awaitRollout(started.id()))
+                ? node.startRollout(plan).thenCompose(started -> node.awaitRolloutReport(started.id()))
                 : node.set("k", buffer);
         buffer[0] = 2;
         reused.complete(null);

@@ -14,7 +14,6 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryQuery;
@@ -24,7 +23,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutReport.Coverage;
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.State;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.SchemaRule;
@@ -41,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -129,7 +129,7 @@ class DeployRequestsTest {
         RolloutReport end = complete(plan);
 
         assertThat(end.coverage()).isEqualTo(Map.of("used/changed", Coverage.TESTED, "idle", Coverage.UNUSED));
-        assertThat(end).isEqualTo(node.rolloutReport(end.id()));
+        assertThat(end).isEqualTo(node.rollout(end.id()));
         assertThat(client.readHistory(HistoryQuery.ofKey("used/same.json")).entries())
                 .hasSize(1);
         DeployResult again = node.deploy(plan).join();
@@ -147,9 +147,10 @@ class DeployRequestsTest {
         assertThat(result.changes()).containsExactly(set("used/dry/a", "new"), KeyChange.delete("used/dry/gone"));
         assertThat(result.previous()).isEqualTo(client.list("used/dry/"));
         RolloutReport report = result.rollout().orElseThrow();
-        assertThat(report.roles())
+        assertThat(report.hosts().stream()
+                        .collect(Collectors.toMap(RolloutReport.Host::name, RolloutReport.Host::role)))
                 .isEqualTo(Map.of("first", RolloutReport.Role.USER, "second", RolloutReport.Role.USER));
-        assertThat(client.rolloutReports()).noneMatch(each -> each.coverage().containsKey("used/dry/a"));
+        assertThat(client.rollouts()).noneMatch(each -> each.coverage().containsKey("used/dry/a"));
     }
 
     @Test
@@ -300,10 +301,9 @@ class DeployRequestsTest {
     void aStageWaitsForItsApproval() {
         write(set("used/approved", "old"));
         String id = id(client.deploy(quick(set("used/approved", "new")).approveAfter(List.of(1))));
-        until(() -> client.rolloutReport(id).awaitsApproval());
+        until(() -> client.rollout(id).awaitsApproval());
         assertThat(client.rollout(id).state()).isEqualTo(State.PAUSED);
-        assertThat(client.rolloutReport(id).deployment().orElseThrow().approvals())
-                .containsExactly(1);
+        assertThat(client.rollout(id).deployment().orElseThrow().approvals()).containsExactly(1);
         // The stable value is still the wanted one, but "no change" would be a false success.
         assertRefused(quick(set("used/approved", "old")), ErrorCode.CONDITION_FAILED, id);
         assertFails(session(node, "get used/").rollouts().approve(id, ""), ErrorCode.DENIED, "deploy");
@@ -320,8 +320,8 @@ class DeployRequestsTest {
 
         RolloutReport end = node.awaitRolloutReport(id(client.deploy(plan))).join();
 
-        assertThat(end.status().state()).isEqualTo(State.ABORTED);
-        assertThat(end.status().reason()).contains("deadline");
+        assertThat(end.state()).isEqualTo(State.ABORTED);
+        assertThat(end.reason()).contains("deadline");
         assertThat(end.hasSucceeded()).isFalse();
         assertThatThrownBy(() -> client.undoRollout(end.id(), ""))
                 .hasFieldOrPropertyWithValue("code", ErrorCode.CONDITION_FAILED);
@@ -386,7 +386,7 @@ class DeployRequestsTest {
         assertFails(partial.abort(id, ""), ErrorCode.DENIED, "all its keys");
         assertThat(partial.status(id).join().toString()).doesNotContain("secret");
         ci.resume(id, "").join();
-        assertThat(ci.abort(id, "").join().status().state()).isEqualTo(State.ABORTED);
+        assertThat(ci.abort(id, "").join().state()).isEqualTo(State.ABORTED);
     }
 
     @Test
@@ -395,8 +395,8 @@ class DeployRequestsTest {
 
         assertThat(client.promoteRollout(id).state()).isEqualTo(State.COMPLETED);
 
-        assertThat(client.rolloutReport(id).keys(Coverage.UNTESTED)).containsExactly("used/promoted");
-        assertThat(client.rolloutReport(id).hasSucceeded()).isFalse();
+        assertThat(client.rollout(id).keys(Coverage.UNTESTED)).containsExactly("used/promoted");
+        assertThat(client.rollout(id).hasSucceeded()).isFalse();
     }
 
     @Test
@@ -404,7 +404,10 @@ class DeployRequestsTest {
         DeployPlan plan = quick(set("k", "new"));
         Rollouts held = session(NODES.start("held", Map.of("max-cluster-version", "0.3")), "admin")
                 .rollouts();
-        List.of(held.deploy(plan, ""), held.plan(plan, ""), held.start(plan.rollout(), List.of("web"), ""))
+        List.of(
+                        held.deploy(plan, ""),
+                        held.plan(plan, ""),
+                        held.start(plan.rollout().services(List.of("web")), ""))
                 .forEach(each -> assertFails(each, ErrorCode.NEEDS_UPGRADE, "upgrade held"));
 
         Rumor alone = NODES.start("alone");
@@ -421,14 +424,13 @@ class DeployRequestsTest {
     void aListOfAllKeysCausesOnlyAWarning() {
         session(second, "admin").named("backup").list("").join();
 
-        DeployPlan plan = quick(set("exported/a.json", "{template"));
-        DeployReport planned = node.planDeployment(plan, List.of("*.json")).join();
-        DeployReport started = client.deploy(plan, List.of("*.json"));
+        DeployPlan plan = quick(set("exported/a.json", "{template")).skipSyntaxCheck(List.of("*.json"));
+        DeployResult planned = node.planDeployment(plan).join();
+        DeployResult started = client.deploy(plan);
 
         assertThat(started.warnings()).singleElement().asString().contains("'backup' on second");
         assertThat(planned.warnings()).isEqualTo(started.warnings());
-        assertThat(node.awaitRolloutReport(id(started.result())).join().hasSucceeded())
-                .isTrue();
+        assertThat(node.awaitRolloutReport(id(started)).join().hasSucceeded()).isTrue();
         assertThat(client.forgetReader("", true, "backup", "")).containsExactly("second");
     }
 
@@ -475,14 +477,10 @@ class DeployRequestsTest {
         web.register(ServiceDefinition.of("web", 80).withCheck(check)).join();
         session(web, "admin").watch("shop/", "", true).join();
         DeployPlan plan = DeployPlan.of(List.of(set("shop/rate", "1"))).services(List.of("exporter"));
-        Function<String, Set<String>> hosts = rules -> session(exporter, rules)
-                .rollouts()
-                .plan(plan, "")
-                .join()
-                .rollout()
-                .orElseThrow()
-                .roles()
-                .keySet();
+        Function<String, Set<String>> hosts = rules ->
+                session(exporter, rules).rollouts().plan(plan, "").join().rollout().orElseThrow().hosts().stream()
+                        .map(RolloutReport.Host::name)
+                        .collect(Collectors.toSet());
 
         until(() -> hosts.apply("deploy shop/").contains("web"));
 

@@ -180,7 +180,7 @@ class JobProtocolTest {
 
     private void assertUnused(String... keys) {
         assertThat(keys).allSatisfy(key -> assertThat(users(key)).isEmpty());
-        assertThat(client.planDeployment(plan(keys)).rollout().orElseThrow().roles())
+        assertThat(client.planDeployment(plan(keys)).rollout().orElseThrow().hosts())
                 .isEmpty();
     }
 
@@ -239,7 +239,7 @@ class JobProtocolTest {
         String id = deploy(MANIFEST);
         job.read();
         job.watch.reportFailure(job.cursor, "unknown signer");
-        assertThat(end(id).status().reason()).contains("the job 'port' failed: unknown signer");
+        assertThat(end(id).reason()).contains("the job 'port' failed: unknown signer");
     }
 
     @Test
@@ -265,10 +265,10 @@ class JobProtocolTest {
         canary.read();
         canary.watch.reportFailure(canary.cursor, "x".repeat(250));
         RolloutReport end = end(id);
-        assertThat(end.status().hosts())
+        assertThat(end.hosts())
                 .map(each -> each.name() + " " + each.state())
                 .containsExactly("n3 FAILED", "n2 WAITING", "n1 WAITING");
-        assertThat(end.status().reason()).contains("the job 'port' failed: " + "x".repeat(250));
+        assertThat(end.reason()).contains("the job 'port' failed: " + "x".repeat(250));
     }
 
     @Test
@@ -297,7 +297,7 @@ class JobProtocolTest {
         second.scope("size");
         second.succeed();
         assertThat(end(id).keys(Coverage.TESTED)).containsExactly("base/size");
-        assertThat(end(id).status().hosts().getFirst().reason()).isEqualTo("no job needs the values");
+        assertThat(end(id).hosts().getFirst().reason()).isEqualTo("no job needs the values");
     }
 
     @Test
@@ -337,7 +337,7 @@ class JobProtocolTest {
         assertThat(client.planDeployment(plan("base/unread"))
                         .rollout()
                         .orElseThrow()
-                        .roles())
+                        .hosts())
                 .isEmpty();
         Job second = run(node, "port", "b/");
         String id = deploy("a/port", "b/port");

@@ -22,13 +22,12 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
-import dev.rumor.client.RolloutStatus.HostState;
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.HostState;
+import dev.rumor.client.RolloutReport.State;
 import dev.rumor.client.Wait;
+import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.ListenerSubscription;
 import dev.rumor.node.Rumor;
@@ -204,13 +203,13 @@ class RolloutClusterTest {
                     .id();
             Rollouts rollouts = session(node, "admin").rollouts();
             // Both ends wait for the first write, so the node stores and applies them together.
-            List<CompletableFuture<RolloutDetails>> results = CompletableFuture.supplyAsync(
+            List<CompletableFuture<RolloutReport>> results = CompletableFuture.supplyAsync(
                             () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
                             node.host().loop())
                     .join();
 
             assertFails(results.get(1), ErrorCode.OUTCOME_UNKNOWN, id + " is aborted");
-            assertThat(results.get(2).join().status().state()).isEqualTo(State.ABORTED);
+            assertThat(results.get(2).join().state()).isEqualTo(State.ABORTED);
             awaitText(node, "k", "none");
         }
     }
@@ -225,7 +224,7 @@ class RolloutClusterTest {
         }
         canary.write(List.of(set("c", "fix")), Wait.local()).join();
         assertThat(text(canary, "c")).isEqualTo("fix");
-        assertThat(plain.awaitRollout(id).join().state()).isEqualTo(State.SUPERSEDED);
+        assertThat(plain.awaitRolloutReport(id).join().state()).isEqualTo(State.SUPERSEDED);
         assertFails(session(plain, "admin").write(update, Wait.local()), ErrorCode.CONDITION_FAILED, "has ended");
     }
 
@@ -247,13 +246,13 @@ class RolloutClusterTest {
             assertThat(plain.get("web")).as("the read makes it a user").isEmpty();
             double failedBefore = ended("failed");
             // Without a soak time, only the wait for a new run of the check can stop the value.
-            RolloutStatus started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO))
+            RolloutReport started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO))
                     .join();
             assertThat(started.hasGates()).isTrue();
-            RolloutStatus ended = plain.awaitRollout(started.id()).join();
+            RolloutReport ended = plain.awaitRolloutReport(started.id()).join();
             assertThat(ended.reason()).contains("canary", "the check 'web' failed");
             assertThat(ended.hosts())
-                    .map(RolloutStatus.Host::state)
+                    .map(RolloutReport.Host::state)
                     .containsExactly(HostState.FAILED, HostState.WAITING);
             assertThat(canary.get("web")).isEmpty();
             until(() -> gauge("rumor.rollout.failure.timestamp") > 0 && ended("failed") > failedBefore);
@@ -276,7 +275,7 @@ class RolloutClusterTest {
         String id = stage(plan(set("g", "new")).soak(Duration.ZERO));
         canary.updateCheck("broken", CheckStatus.CRITICAL, "").join();
         canary.updateCheck("fine", CheckStatus.PASSING, "").join();
-        assertThat(plain.awaitRollout(id).join().state()).isEqualTo(State.COMPLETED);
+        assertThat(plain.awaitRolloutReport(id).join().state()).isEqualTo(State.COMPLETED);
         canary.removeCheck("broken").join();
         canary.removeCheck("fine").join();
     }
@@ -288,12 +287,12 @@ class RolloutClusterTest {
         String early = new Copy().resume(session, "x/").cursor;
         String bad = stage(plan(set("x/a", "new")).soak(Duration.ZERO));
         gate.failed(new Copy().resume(session, "x/").cursor, "exit code 3", "");
-        assertThat(plain.awaitRollout(bad).join().reason()).contains("the command 'reload' failed: exit code 3");
+        assertThat(plain.awaitRolloutReport(bad).join().reason()).contains("the command 'reload' failed: exit code 3");
 
         String good = stage(plan(set("x/a", "new")).soak(Duration.ZERO));
         gate.failed(early, "exit code 4", "");
         gate.succeeded(new Copy().resume(session, "x/").cursor);
-        assertThat(plain.awaitRollout(good).join().state()).isEqualTo(State.COMPLETED);
+        assertThat(plain.awaitRolloutReport(good).join().state()).isEqualTo(State.COMPLETED);
         gate.close();
     }
 
@@ -304,8 +303,7 @@ class RolloutClusterTest {
         Rollouts stranger = session(plain, "get other").rollouts();
         assertFails(partial.start(plan, ""), ErrorCode.DENIED, "s/secret");
         String id = stage(plan);
-        RolloutReport report = partial.status(id).join().report();
-        RolloutStatus status = report.status();
+        RolloutReport status = partial.status(id).join();
         assertThat(status.changes()).containsExactly(set("s/open", "new"));
         assertThat(status.hiddenKeys()).isOne();
         List.of(partial.abort(id, ""), partial.resume(id, ""), partial.promote(id, ""))
@@ -313,9 +311,9 @@ class RolloutClusterTest {
         assertFails(stranger.status(id), ErrorCode.NOT_KNOWN, id);
         assertFails(session(plain, "get other").openGate("s/", "reload", false), ErrorCode.DENIED, "s/");
         assertThat(stranger.list().join()).isEmpty();
-        CompletableFuture<RolloutReport> next = partial.awaitChange(report);
+        CompletableFuture<RolloutReport> next = partial.awaitEnd(id);
         write(set("s/secret", "fix"));
-        assertThat(next.join().toString()).contains("SUPERSEDED").doesNotContain("secret");
+        assertThat(sent(next.join())).contains("superseded").doesNotContain("secret");
     }
 
     @Test
@@ -324,7 +322,7 @@ class RolloutClusterTest {
         canary.updateCheck("db", CheckStatus.PASSING, "").join();
         String id = stage(plan(set("o/check", "new")));
         canary.updateCheck("db", CheckStatus.CRITICAL, QUOTE).join();
-        plain.awaitRollout(id).join();
+        plain.awaitRolloutReport(id).join();
         canary.removeCheck("db").join();
         assertHidesQuote(id, "canary: the check 'db' failed");
     }
@@ -335,18 +333,26 @@ class RolloutClusterTest {
         WatcherGate gate = session.openGate("o/", "reload", false).join();
         String id = stage(plan(set("o/command", "new")));
         gate.failed(new Copy().resume(session, "o/").cursor, QUOTE, "");
-        plain.awaitRollout(id).join();
+        plain.awaitRolloutReport(id).join();
         assertHidesQuote(id, "canary: the command 'reload' failed");
         gate.close();
     }
 
+    /// All texts of the message that a client gets.
+    private static String sent(RolloutReport report) {
+        return RolloutResults.message(report).toByteString().toStringUtf8();
+    }
+
     private static void assertHidesQuote(String id, String summary) {
         Rollouts limited = session(plain, "get o/").rollouts();
-        assertThat(List.of(limited.status(id), limited.awaitEnd(id), limited.list()))
-                .map(each -> each.join().toString())
+        assertThat(List.of(
+                        limited.status(id).join(),
+                        limited.awaitEnd(id).join(),
+                        limited.list().join().getFirst()))
+                .map(RolloutClusterTest::sent)
                 .allSatisfy(text -> assertThat(text).contains(summary).doesNotContain("hunter2"));
         assertThat(METERS.getMetersAsString()).doesNotContain("hunter2");
-        assertThat(session(plain, "get *").rollouts().status(id).join().status().reason())
+        assertThat(session(plain, "get *").rollouts().status(id).join().reason())
                 .isEqualTo(summary + ": " + QUOTE);
     }
 

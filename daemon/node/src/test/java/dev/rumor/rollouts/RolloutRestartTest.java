@@ -12,8 +12,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
-import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.RolloutReport.State;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.store.RowStore;
@@ -91,7 +90,7 @@ class RolloutRestartTest {
             rows.commit();
         }
         assertThat(startCanary(plain).list("")).isEmpty();
-        assertThat(plain.awaitRollout(healthy).join().reason()).contains("lost its saved state");
+        assertThat(plain.awaitRolloutReport(healthy).join().reason()).contains("lost its saved state");
     }
 
     @Test
@@ -102,9 +101,9 @@ class RolloutRestartTest {
         assertThat(held.rollouts()).isEmpty();
 
         Rumor alone = nodes.start("alone");
-        RolloutStatus started = alone.startRollout(plan).join();
+        RolloutReport started = alone.startRollout(plan).join();
         assertThat(started.hasGates()).isFalse();
-        assertThat(alone.awaitRollout(started.id()).join().state()).isEqualTo(State.COMPLETED);
+        assertThat(alone.awaitRolloutReport(started.id()).join().state()).isEqualTo(State.COMPLETED);
         assertThat(alone.versions().cluster()).isEqualTo("0.3");
     }
 }

@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
-import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.client.text.JsonObject;
@@ -41,11 +38,11 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
 
     ApiResponse start(ApiRequest request) {
         Rollouts rollouts = writable(request);
-        DeployPlan plan = RegistrationEndpoint.valid(reader.rollout(), request.body());
+        RolloutPlan plan = RegistrationEndpoint.valid(reader.rollout(), request.body());
         HiddenValues hidden = hidden(request);
         return ApiResponse.after(
-                filterFailure(hidden, rollouts.start(plan.rollout(), plan.services(), author(request))),
-                report -> created(report, hidden.filter(RolloutJson.status(RolloutDetails.of(report)))));
+                filterFailure(hidden, rollouts.start(plan, author(request))),
+                report -> created(report, hidden.filter(RolloutJson.status(report))));
     }
 
     ApiResponse deploy(ApiRequest request) {
@@ -55,18 +52,17 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         // A plan can have several megabytes.
         return ApiResponse.after(
                 Worker.RESPONSES.run(() -> RegistrationEndpoint.valid(reader.deployment(), request.body())),
-                body -> ApiResponse.after(
+                plan -> ApiResponse.after(
                         filterFailure(
                                 hidden,
                                 isDryRun
-                                        ? rollouts.plan(body.plan(), body.uncheckedSyntax(), author(request))
-                                        : rollouts.deploy(body.plan(), body.uncheckedSyntax(), author(request))),
+                                        ? rollouts.plan(plan, author(request))
+                                        : rollouts.deploy(plan, author(request))),
                         result -> Worker.RESPONSES.respond(() -> deployed(result, hidden))));
     }
 
-    private static ApiResponse deployed(DeployReport report, HiddenValues hidden) {
-        DeployResult result = report.result();
-        JsonObject json = hidden.filter(RolloutJson.result(report));
+    private static ApiResponse deployed(DeployResult result, HiddenValues hidden) {
+        JsonObject json = hidden.filter(RolloutJson.result(result));
         return result.isDryRun() || result.rollout().isEmpty()
                 ? ApiResponse.json(json)
                 : created(result.rollout().get(), json);
@@ -81,16 +77,15 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         Rollouts rollouts = sessions.of(request).rollouts();
         return ApiResponse.after(
                 rollouts.list(),
-                all -> all.stream().anyMatch(each -> each.status().state() == RolloutStatus.State.FAILED)
+                all -> all.stream().anyMatch(each -> each.state() == RolloutReport.State.FAILED)
                         ? ApiResponse.after(rollouts.corrected(), corrected -> list(all, corrected, hidden))
                         : list(all, Set.of(), hidden));
     }
 
-    private static ApiResponse list(List<RolloutDetails> all, Set<String> corrected, HiddenValues hidden) {
-        Function<RolloutDetails, JsonObject> summary =
-                each -> corrected.contains(each.status().id())
-                        ? RolloutJson.summary(each).put("corrected", true)
-                        : RolloutJson.summary(each);
+    private static ApiResponse list(List<RolloutReport> all, Set<String> corrected, HiddenValues hidden) {
+        Function<RolloutReport, JsonObject> summary = each -> corrected.contains(each.id())
+                ? RolloutJson.summary(each).put("corrected", true)
+                : RolloutJson.summary(each);
         return ApiResponse.encoding(
                 all.stream().mapToLong(RolloutEndpoint::size).sum(),
                 () -> ApiResponse.json(JsonObject.array(
@@ -105,7 +100,9 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
                 request.parameter("wait").map(text -> RegistrationEndpoint.valid(Quantity::parseTimeout, text));
         Supplier<ApiResponse> answer = () -> ApiResponse.after(
                 rollouts.status(id(request)),
-                report -> ApiResponse.encoding(size(report), () -> tagged(request, report, hasValues, hidden)));
+                report -> hasValues
+                        ? Worker.RESPONSES.respond(() -> tagged(request, report, true, hidden))
+                        : ApiResponse.encoding(size(report), () -> tagged(request, report, false, hidden)));
         if (wait.isEmpty()) {
             return answer.get();
         }
@@ -117,7 +114,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
     }
 
     private static ApiResponse tagged(
-            ApiRequest request, RolloutDetails report, boolean hasValues, HiddenValues hidden) {
+            ApiRequest request, RolloutReport report, boolean hasValues, HiddenValues hidden) {
         JsonObject json = hasValues ? RolloutJson.withValues(report) : RolloutJson.status(report);
         String body = hidden.filter(json) + "\n";
         // The passing of time is no change of the rollout.
@@ -129,11 +126,9 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         return ApiResponse.of(isKnown ? 304 : 200, ApiResponse.JSON, ApiResponse.tagHeader(tag), body);
     }
 
-    private static long size(RolloutDetails report) {
-        return (long) HOST_BYTES * report.status().hosts().size()
-                + report.status().changes().stream()
-                        .mapToLong(each -> each.key().length() + (each.value() == null ? 0 : each.value().length))
-                        .sum();
+    private static long size(RolloutReport report) {
+        return (long) HOST_BYTES * report.hosts().size()
+                + report.keys().stream().mapToLong(String::length).sum();
     }
 
     ApiResponse abort(ApiRequest request) {
@@ -161,7 +156,7 @@ record RolloutEndpoint(Sessions sessions, PlanReader reader, boolean isReadOnly)
         return changed(hidden(request), writable(request).undo(id(request), KeyEndpoint.note(request)));
     }
 
-    private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutDetails> result) {
+    private static ApiResponse changed(HiddenValues hidden, CompletableFuture<RolloutReport> result) {
         return ApiResponse.after(
                 filterFailure(hidden, result), report -> ApiResponse.json(hidden.filter(RolloutJson.status(report))));
     }

@@ -3275,6 +3275,9 @@ components:
                   `member`: a stage names the host by tag, or no user is known. `unknown`: it could not say whether it uses
                   the keys, and goes last. The rollout needs only the reports of `user` and `member`.
                 enum: [user, member, unknown, absent, maintenance, left]
+              has_stopped_job:
+                type: boolean
+                description: Whether the role is `absent` only because a job of the host for these keys does not run.
               reason: { type: string }
             additionalProperties: true
         changes:

@@ -3,7 +3,7 @@ package dev.rumor.state.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.fuzz.FuzzTarget;
 import dev.rumor.protocol.log.Origin;
@@ -25,7 +25,7 @@ import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import dev.rumor.state.usage.Use;
-import dev.rumor.wire.mapping.RolloutMapper;
+import dev.rumor.wire.rollouts.RolloutMapper;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collections;
@@ -181,8 +181,8 @@ class RolloutFuzzTest {
     }
 
     private static void list(Host host) {
-        for (RolloutDetails each : RolloutViews.list(host.replica)) {
-            RolloutMapper.toProtobuf(each.report().status(), true);
+        for (RolloutReport each : RolloutViews.list(host.replica)) {
+            RolloutMapper.toProtobuf(each, true);
             RolloutJson.withValues(each);
         }
     }

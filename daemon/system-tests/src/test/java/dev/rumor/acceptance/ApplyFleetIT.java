@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.deploy.ExternalTool;
@@ -346,15 +346,15 @@ class ApplyFleetIT {
                 .toList();
     }
 
-    private RolloutStatus newestRollout() {
+    private RolloutReport newestRollout() {
         return client.rollouts().stream()
-                .max(Comparator.comparing(RolloutStatus::started))
+                .max(Comparator.comparing(RolloutReport::started))
                 .orElseThrow();
     }
 
     private String onlyReachedHost() {
-        List<RolloutStatus.Host> reached = newestRollout().hosts().stream()
-                .filter(host -> host.state() != RolloutStatus.HostState.WAITING)
+        List<RolloutReport.Host> reached = newestRollout().hosts().stream()
+                .filter(host -> host.state() != RolloutReport.HostState.WAITING)
                 .toList();
         assertThat(reached).hasSize(1);
         return reached.getFirst().name();

@@ -10,8 +10,8 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.RolloutStatus;
-import dev.rumor.client.RolloutStatus.HostState;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutReport.HostState;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
@@ -185,7 +185,7 @@ class DeployIT {
     /// The approval keeps the deployment open until all events have happened.
     private void aGoodValueCompletesDuringOrdinaryEvents() throws IOException {
         Program command = deploy(site("two"), "300", "--soak=3s", "--approve-after=1");
-        RolloutStatus started =
+        RolloutReport started =
                 await().until(this::newestRollout, each -> !each.state().hasEnded() || !command.isAlive());
         assertThat(command.isAlive()).as("%s", command.errorLines()).isTrue();
         String canary = started.hosts().getFirst().name();
@@ -197,7 +197,7 @@ class DeployIT {
         leave(started.hosts().getLast().name());
         daemons.remove("db2").kill();
 
-        await("the first stage").until(() -> client.rolloutReport(started.id()).awaitsApproval() || !command.isAlive());
+        await("the first stage").until(() -> client.rollout(started.id()).awaitsApproval() || !command.isAlive());
         assertThat(command.isAlive()).as("%s", command.errorLines()).isTrue();
         client.approveRollout(started.id());
         assertExitCode(command, 0);
@@ -235,18 +235,18 @@ class DeployIT {
     /// Returns the hosts whose stage has begun.
     private List<String> awaitFailure(Program command, String reason) {
         assertExitCode(command, 1);
-        RolloutStatus rollout = newestRollout();
-        assertThat(rollout.state()).isEqualTo(RolloutStatus.State.FAILED);
+        RolloutReport rollout = newestRollout();
+        assertThat(rollout.state()).isEqualTo(RolloutReport.State.FAILED);
         assertThat(command.errorLines().toString()).contains(rollout.id(), reason);
         return rollout.hosts().stream()
                 .filter(host -> host.state() != HostState.WAITING)
-                .map(RolloutStatus.Host::name)
+                .map(RolloutReport.Host::name)
                 .toList();
     }
 
-    private RolloutStatus newestRollout() {
+    private RolloutReport newestRollout() {
         return client.rollouts().stream()
-                .max(Comparator.comparing(RolloutStatus::started))
+                .max(Comparator.comparing(RolloutReport::started))
                 .orElseThrow();
     }
 

@@ -3,7 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
@@ -58,11 +58,11 @@ final class ImportPlan {
 
     /// Writes the keys of open rollouts even if they are unchanged. Otherwise, a rollout could complete during or after
     /// the import, and replace a part of a signed set. Call this before [#compare].
-    void supersede(List<RolloutStatus> rollouts) {
+    void supersede(List<RolloutReport> rollouts) {
         rollouts.stream()
                 .filter(each -> !each.state().hasEnded())
-                .flatMap(each -> each.changes().stream())
-                .forEach(change -> staged.add(change.key()));
+                .flatMap(each -> each.keys().stream())
+                .forEach(staged::add);
     }
 
     /// Call this once for each value of the node.

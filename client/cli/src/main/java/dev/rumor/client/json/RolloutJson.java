@@ -1,19 +1,17 @@
 package dev.rumor.client.json;
 
 import dev.rumor.client.Author;
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RolloutAction;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.client.text.Utf8;
+import dev.rumor.client.wire.Labels;
 import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
@@ -27,53 +25,16 @@ public final class RolloutJson {
     private RolloutJson() {}
 
     /// Contains neither values nor hosts.
-    public static JsonObject summary(RolloutStatus status) {
-        JsonObject json = new JsonObject()
-                .put("id", status.id())
-                .put("state", status.state().label())
-                .put("reason", status.reason())
-                .put("author", status.author())
-                .put("author_verified", status.isAuthorVerified())
-                .put("message", status.message())
-                .put("advancing_member", status.advancingMember())
-                .put("started", Timestamps.format(status.started()));
-        status.ended().ifPresent(time -> json.put("ended", Timestamps.format(time)));
-        List<JsonObject> stages = IntStream.range(0, status.stages().size())
-                .mapToObj(index -> stage(status.stages().get(index), status.hostsOf(index)))
-                .toList();
-        return json.put("keys", status.changes().stream().map(KeyChange::key).toList())
-                .put("hidden_keys", status.hiddenKeys())
-                .put("soak_ms", status.soak().toMillis())
-                .put("tolerate", status.tolerated())
-                .put("has_gates", status.hasGates())
-                .put("stage", status.stage() + 1)
-                .put("stages", stages);
-    }
-
-    public static JsonObject status(RolloutStatus status) {
-        List<JsonObject> hosts = status.hosts().stream().map(RolloutJson::host).toList();
-        return summary(status).put("hosts", hosts);
-    }
-
-    public static JsonObject withValues(RolloutStatus status) {
-        return status(status)
-                .put(
-                        "changes",
-                        status.changes().stream().map(RolloutJson::change).toList());
-    }
-
-    /// Contains neither values nor hosts.
-    public static JsonObject summary(RolloutDetails details) {
-        RolloutReport report = details.report();
+    public static JsonObject summary(RolloutReport report) {
         List<JsonObject> coverage = new TreeMap<>(report.coverage())
                 .entrySet().stream()
                         .map(each -> new JsonObject()
                                 .put("key", each.getKey())
                                 .put("state", each.getValue().label()))
                         .toList();
-        JsonObject json = summary(report.status())
+        JsonObject json = plan(report)
                 .put("succeeded", report.hasSucceeded())
-                .put("undone", details.isUndone())
+                .put("undone", report.isUndone())
                 .put("coverage", coverage)
                 .put("untested_keys", report.untestedKeys())
                 .put("services", report.services())
@@ -82,7 +43,7 @@ public final class RolloutJson {
                 .put("remaining_ms", report.remaining().toMillis())
                 .put(
                         "actions",
-                        details.actions().stream().map(RolloutJson::action).toList())
+                        report.actions().stream().map(RolloutJson::action).toList())
                 .put("deployment", report.deployment().isPresent());
         report.deployment()
                 .ifPresent(deployment -> json.put("deadline", Timestamps.format(deployment.deadline()))
@@ -91,24 +52,43 @@ public final class RolloutJson {
         return json;
     }
 
-    public static JsonObject status(RolloutDetails details) {
-        RolloutReport report = details.report();
-        List<JsonObject> hosts = report.status().hosts().stream()
-                .map(each -> host(each).put("role", report.roleOf(each).label()))
+    private static JsonObject plan(RolloutReport report) {
+        JsonObject json = new JsonObject()
+                .put("id", report.id())
+                .put("state", report.state().label())
+                .put("reason", report.reason())
+                .put("author", report.author())
+                .put("author_verified", report.isAuthorVerified())
+                .put("message", report.message())
+                .put("advancing_member", report.advancingMember())
+                .put("started", Timestamps.format(report.started()));
+        report.ended().ifPresent(time -> json.put("ended", Timestamps.format(time)));
+        List<JsonObject> stages = IntStream.range(0, report.stages().size())
+                .mapToObj(index -> stage(report.stages().get(index), report.hostsOf(index)))
                 .toList();
-        return summary(details).put("hosts", hosts);
+        return json.put("keys", report.keys())
+                .put("hidden_keys", report.hiddenKeys())
+                .put("soak_ms", report.soak().toMillis())
+                .put("tolerate", report.tolerated())
+                .put("has_gates", report.hasGates())
+                .put("stage", report.stage() + 1)
+                .put("stages", stages);
     }
 
-    public static JsonObject withValues(RolloutDetails details) {
-        RolloutReport report = details.report();
-        List<JsonObject> changes =
-                report.status().changes().stream().map(RolloutJson::change).toList();
-        return status(details).put("changes", changes);
+    public static JsonObject status(RolloutReport report) {
+        return summary(report)
+                .put("hosts", report.hosts().stream().map(RolloutJson::host).toList());
+    }
+
+    public static JsonObject withValues(RolloutReport report) {
+        return status(report)
+                .put(
+                        "changes",
+                        report.changes().stream().map(RolloutJson::change).toList());
     }
 
     /// Has no `rollout` if no value differs.
-    public static JsonObject result(DeployReport deployed) {
-        DeployResult result = deployed.result();
+    public static JsonObject result(DeployResult result) {
         JsonObject json = new JsonObject()
                 .put("dry_run", result.isDryRun())
                 .put("changed", result.changes().size())
@@ -116,8 +96,8 @@ public final class RolloutJson {
                 .put(
                         "previous",
                         result.previous().stream().map(JsonFormat::value).toList());
-        json.put("warnings", deployed.warnings());
-        result.rollout().ifPresent(report -> json.put("rollout", withValues(RolloutDetails.of(report))));
+        json.put("warnings", result.warnings());
+        result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
         return json;
     }
 
@@ -134,21 +114,24 @@ public final class RolloutJson {
                 .put("time", Timestamps.format(action.time()));
     }
 
-    private static JsonObject stage(RolloutStage stage, List<RolloutStatus.Host> hosts) {
+    private static JsonObject stage(RolloutStage stage, List<RolloutReport.Host> hosts) {
         JsonObject json = new JsonObject().put("selector", stage.toString()).put("members", hosts.size());
-        for (RolloutStatus.HostState state : RolloutStatus.HostState.values()) {
+        for (RolloutReport.HostState state : RolloutReport.HostState.values()) {
             long count = hosts.stream().filter(host -> host.state() == state).count();
             json.put(state.label(), count);
         }
         return json;
     }
 
-    private static JsonObject host(RolloutStatus.Host host) {
+    private static JsonObject host(RolloutReport.Host host) {
+        boolean hasStoppedJob = host.role() == RolloutReport.Role.STOPPED;
         return new JsonObject()
                 .put("name", host.name())
                 .put("stage", host.stage() + 1)
                 .put("state", host.state().label())
-                .put("reason", host.reason());
+                .put("reason", host.reason())
+                .put("role", Labels.label(hasStoppedJob ? RolloutReport.Role.ABSENT : host.role()))
+                .put("has_stopped_job", hasStoppedJob);
     }
 
     private static JsonObject change(KeyChange change) {

@@ -16,7 +16,7 @@ import dev.rumor.client.TopicPatterns;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.TrustedOrigins;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.mapping.RolloutCall;
+import dev.rumor.wire.rollouts.RolloutCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.rumor.wire.clients;
 
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
-import dev.rumor.client.RolloutDetails;
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.RolloutReport;
+import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.DeploySpec;
@@ -14,9 +14,8 @@ import dev.rumor.wire.clients.ClientOperation.Caller;
 import dev.rumor.wire.clients.ClientOperation.Effect;
 import dev.rumor.wire.clients.ClientOperation.Size;
 import dev.rumor.wire.frame.FieldLimits;
-import dev.rumor.wire.mapping.DeployMapper;
-import dev.rumor.wire.mapping.RolloutCall;
-import dev.rumor.wire.mapping.RolloutMapper;
+import dev.rumor.wire.rollouts.RolloutCall;
+import dev.rumor.wire.rollouts.RolloutMapper;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +32,7 @@ final class RolloutOperations {
     private static final int MAX_APPROVALS = 64;
     private static final int MAX_KEPT_KEYS = 1 << 18;
 
-    static final ClientOperation<RolloutCall, List<RolloutDetails>> LIST = new ClientOperation<>(
+    static final ClientOperation<RolloutCall, List<RolloutReport>> LIST = new ClientOperation<>(
             "rollout",
             "rollouts",
             Size.LARGE,
@@ -42,10 +41,10 @@ final class RolloutOperations {
             RolloutOperations::decode,
             (caller, _) -> caller.session().rollouts().list(),
             (reply, _, all) -> reply.getRolloutBuilder()
-                    .addAllIds(all.stream().map(each -> each.report().id()).toList()),
+                    .addAllIds(all.stream().map(RolloutReport::id).toList()),
             RolloutOperations::addLimits);
 
-    static final ClientOperation<RolloutCall, DeployReport> DEPLOY = new ClientOperation<>(
+    static final ClientOperation<RolloutCall, DeployResult> DEPLOY = new ClientOperation<>(
             "rollout",
             "deployed",
             Size.LARGE,
@@ -53,10 +52,10 @@ final class RolloutOperations {
             request -> has(request, RolloutVerb.DEPLOY) || has(request, RolloutVerb.DRY_RUN),
             RolloutOperations::decode,
             RolloutOperations::deploy,
-            (reply, _, report) -> reply.setRollout(DeployMapper.toProtobuf(report)),
+            (reply, _, result) -> reply.setRollout(RolloutResults.message(result)),
             RolloutOperations::addLimits);
 
-    static final ClientOperation<RolloutCall, RolloutDetails> CONTROL = new ClientOperation<>(
+    static final ClientOperation<RolloutCall, RolloutReport> CONTROL = new ClientOperation<>(
             "rollout",
             "rollout",
             Size.LARGE,
@@ -65,7 +64,7 @@ final class RolloutOperations {
             RolloutOperations::decode,
             RolloutOperations::control,
             (reply, call, report) -> reply.getRolloutBuilder()
-                    .setStatus(DeployMapper.toProtobuf(report, call.action() != RolloutVerb.PROGRESS)),
+                    .setStatus(RolloutMapper.toProtobuf(report, call.action() != RolloutVerb.PROGRESS)),
             RolloutOperations::addLimits);
 
     /// [#CONTROL] takes the remaining actions, so it follows the others.
@@ -84,6 +83,7 @@ final class RolloutOperations {
                 .with(RolloutSpec.getDescriptor(), RolloutSpec.STAGES_FIELD_NUMBER, MAX_STAGES);
     }
 
+    /// Clients of release 0.7 send some actions in the field `deployment`.
     private static RolloutRequest content(ClientRequest request) {
         return request.hasDeployment() ? request.getDeployment() : request.getRollout();
     }
@@ -96,25 +96,19 @@ final class RolloutOperations {
         return RolloutMapper.fromProtobuf(content(request));
     }
 
-    private static CompletableFuture<DeployReport> deploy(Caller caller, RolloutCall call) {
+    private static CompletableFuture<DeployResult> deploy(Caller caller, RolloutCall call) {
         Rollouts rollouts = caller.session().rollouts();
         DeployPlan plan = call.plan().orElseThrow();
         return call.action() == RolloutVerb.DRY_RUN
-                ? rollouts.plan(plan, call.uncheckedSyntax(), caller.user())
-                : rollouts.deploy(plan, call.uncheckedSyntax(), caller.user());
+                ? rollouts.plan(plan, caller.user())
+                : rollouts.deploy(plan, caller.user());
     }
 
-    private static CompletableFuture<RolloutDetails> control(Caller caller, RolloutCall call) {
+    private static CompletableFuture<RolloutReport> control(Caller caller, RolloutCall call) {
         Rollouts rollouts = caller.session().rollouts();
         String user = caller.user();
         return switch (call.action()) {
-            case START -> {
-                DeployPlan plan = call.plan().orElseThrow();
-                CompletableFuture<RolloutReport> start = rollouts.start(plan.rollout(), plan.services(), user);
-                CompletableFuture<RolloutDetails> result = start.thenApply(RolloutDetails::of);
-                result.whenComplete((_, _) -> start.cancel(false)); // the client can leave during the planning
-                yield result;
-            }
+            case START -> rollouts.start(call.plan().orElseThrow().rollout(), user);
             case STATUS, PROGRESS -> rollouts.status(call.rollout());
             case ABORT -> rollouts.abort(call.rollout(), user);
             case RESUME -> rollouts.resume(call.rollout(), call.tolerated(), user);

@@ -102,7 +102,7 @@ public final class ProtobufMapper {
 
     // --- Keys
 
-    static dev.rumor.proto.client.v2.KeyChange toProtobuf(KeyChange change) {
+    public static dev.rumor.proto.client.v2.KeyChange toProtobuf(KeyChange change) {
         dev.rumor.proto.client.v2.KeyChange.Builder message = dev.rumor.proto.client.v2.KeyChange.newBuilder()
                 .setKey(change.key())
                 .setTtlMs(change.ttl().toMillis())

@@ -28,8 +28,8 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.SampleMessages;
 import dev.rumor.wire.frame.MalformedException;
-import dev.rumor.wire.mapping.RolloutCall;
 import dev.rumor.wire.records.RecordCodec;
+import dev.rumor.wire.rollouts.RolloutCall;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -92,6 +92,7 @@ class ClientCodecTest {
                 .deadline(Duration.ofMinutes(7))
                 .allowUntested(true)
                 .approveAfter(List.of(2))
+                .skipSyntaxCheck(List.of("*.json"))
                 .message("why");
         RolloutCall call = RolloutCall.of(RolloutVerb.DEPLOY, plan);
         ClientRequest.Builder request = ClientRequest.newBuilder().setId(ID).setDeployment(ClientSide.encode(call));

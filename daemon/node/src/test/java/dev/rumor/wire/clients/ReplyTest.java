@@ -2,6 +2,7 @@ package dev.rumor.wire.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.rumor.api.BackupPart;
 import dev.rumor.api.CatalogBatch;
 import dev.rumor.api.Consumers.OriginReport;
@@ -20,8 +21,6 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ClientSide;
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ConsumerStatus;
-import dev.rumor.client.DeployReport;
-import dev.rumor.client.DeployResult;
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Handling;
@@ -46,10 +45,8 @@ import dev.rumor.client.RestartRequest;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
 import dev.rumor.client.RevertReport;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.SchemaReport;
 import dev.rumor.client.SchemaRule;
 import dev.rumor.client.ServiceDefinition;
@@ -57,17 +54,21 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.wire.RolloutVerb;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.ReadReply;
+import dev.rumor.proto.client.v2.RolloutInfo;
+import dev.rumor.proto.client.v2.RolloutSpec;
 import dev.rumor.wire.Golden;
 import dev.rumor.wire.SampleMessages;
 import dev.rumor.wire.frame.Framing;
 import dev.rumor.wire.mapping.DiagnosisMapper;
-import dev.rumor.wire.mapping.RolloutCall;
 import dev.rumor.wire.mapping.UsageMapper;
+import dev.rumor.wire.rollouts.RolloutCall;
+import dev.rumor.wire.rollouts.RolloutMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -122,8 +123,15 @@ class ReplyTest {
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
-                result(15, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))),
-                result(16, RolloutOperations.LIST, List.of(RolloutDetails.of(RolloutReport.of(rollout())))),
+                result(
+                        15,
+                        RolloutOperations.CONTROL,
+                        STATUS,
+                        RolloutResults.report(rollout().build())),
+                result(
+                        16,
+                        RolloutOperations.LIST,
+                        List.of(RolloutResults.report(rollout().build()))),
                 new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
                 new Reply.History(11, List.of(value, deleted)),
                 result(40, KeyOperations.HISTORY, historyPage(value)),
@@ -212,9 +220,8 @@ class ReplyTest {
                 result(
                         52,
                         RolloutOperations.DEPLOY,
-                        new DeployReport(
-                                new DeployResult(Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false),
-                                List.of())),
+                        RolloutMapper.result(
+                                Optional.of(report(Duration.ofSeconds(9))), List.of(value), 5, false, List.of())),
                 result(80, KeyOperations.USAGE, usage()),
                 result(84, KeyOperations.FORGET, List.of("db")),
                 result(81, KeyOperations.SCHEMAS, List.of(SchemaRule.ofJsonSchema("k", "{}"))),
@@ -231,16 +238,20 @@ class ReplyTest {
     }
 
     private static RolloutReport report(Duration remaining) {
-        return new RolloutReport(
-                rollout(),
-                Map.of("a", RolloutReport.Coverage.TESTED, "b", RolloutReport.Coverage.UNTESTED),
-                2,
-                Map.of("web-1", RolloutReport.Role.USER),
-                List.of("web"),
-                Optional.of(new RolloutReport.Deployment(true, TIME, List.of(1))),
-                "an approval",
-                true,
-                remaining);
+        RolloutInfo.Builder info = rollout()
+                .putCoverage("a", "tested")
+                .putCoverage("b", "untested")
+                .setUntestedKeys(2)
+                .addServices("web")
+                .setWaitingFor("an approval")
+                .setAwaitsApproval(true)
+                .setRemainingMs(remaining.toMillis());
+        info.getHostsBuilder(0).setRole("user");
+        info.getDeploymentBuilder()
+                .setAllowUntested(true)
+                .setDeadlineMs(TIME.toEpochMilli())
+                .addApproveAfter(1);
+        return RolloutResults.report(info.build());
     }
 
     private static KeyUsage usage() {
@@ -261,9 +272,9 @@ class ReplyTest {
     @Test
     void reportsAndUsersKeepAllTheirFields() throws IOException {
         RolloutReport report = report(Duration.ofSeconds(9));
-        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(report)));
+        ClientReply reply = encodeAndParse(result(1, RolloutOperations.CONTROL, STATUS, report));
 
-        assertThat(ClientSide.report(reply.getRollout().getStatus(), List.of())).isEqualTo(report);
+        assertThat(RolloutResults.report(reply.getRollout().getStatus())).isEqualTo(report);
         assertThat(ClientSide.decode(
                         encodeAndParse(result(1, KeyOperations.USAGE, usage())).getUsage()))
                 .isEqualTo(usage().hosts());
@@ -275,7 +286,8 @@ class ReplyTest {
     void lessRemainingTimeIsNoChangeOfAReport() {
         assertThat(report(Duration.ZERO).hasChangedSince(report(Duration.ofSeconds(9))))
                 .isFalse();
-        assertThat(report(Duration.ZERO).hasChangedSince(RolloutReport.of(rollout())))
+        assertThat(report(Duration.ZERO)
+                        .hasChangedSince(RolloutResults.report(rollout().build())))
                 .isTrue();
     }
 
@@ -326,33 +338,56 @@ class ReplyTest {
                 Optional.of(written));
     }
 
-    private static RolloutStatus rollout() {
-        return new RolloutStatus(
-                "r1",
-                RolloutStatus.State.FAILED,
-                "why",
-                "ops",
-                true,
-                "note",
-                "db",
-                TIME,
-                Optional.of(TIME.plusSeconds(1)),
-                List.of(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d")),
-                3,
-                RolloutStage.parseList("1,10%,tag:a=b,all"),
-                2,
-                Duration.ofMinutes(2),
-                4,
-                List.of(new RolloutStatus.Host("web-1", 1, RolloutStatus.HostState.FAILED, "check")),
-                true);
+    private static RolloutInfo.Builder rollout() {
+        RolloutInfo.Builder info = RolloutInfo.newBuilder()
+                .setId("r1")
+                .setState("failed")
+                .setReason("why")
+                .setAuthor("ops")
+                .setAuthorVerified(true)
+                .setAdvancingMember("db")
+                .setStartedMs(TIME.toEpochMilli())
+                .setEndedMs(TIME.toEpochMilli() + 1000)
+                .setHiddenKeys(3)
+                .setStage(2)
+                .setHasGates(true);
+        RolloutSpec.Builder plan = info.getPlanBuilder()
+                .addAllStages(List.of("1", "10%", "tag:a=b", "all"))
+                .setSoakMs(120_000)
+                .setTolerated(4)
+                .setMessage("note");
+        plan.addChangesBuilder().setKey("k").setValue(ByteString.copyFromUtf8("v"));
+        plan.addChangesBuilder().setKey("d");
+        info.addHostsBuilder().setName("web-1").setStage(1).setState("failed").setReason("check");
+        return info;
     }
 
     @Test
-    void aRolloutKeepsAllItsFields() throws IOException {
-        ClientReply reply = encodeAndParse(
-                result(1, RolloutOperations.CONTROL, STATUS, RolloutDetails.of(RolloutReport.of(rollout()))));
+    void aRolloutKeepsAllItsFields() {
+        RolloutReport report = report(Duration.ofSeconds(9));
 
-        assertThat(ClientSide.decode(reply.getRollout().getStatus(), List.of())).isEqualTo(rollout());
+        assertThat(List.of(report.id(), report.reason(), report.author(), report.message(), report.advancingMember()))
+                .containsExactly("r1", "why", "ops", "note", "db");
+        assertThat(List.of(report.hiddenKeys(), report.stage(), report.tolerated(), report.untestedKeys()))
+                .containsExactly(3, 2, 4, 2);
+        assertThat(List.of(report.isAuthorVerified(), report.hasGates(), report.awaitsApproval()))
+                .containsOnly(true);
+        assertThat(report.state()).isEqualTo(RolloutReport.State.FAILED);
+        assertThat(report.started()).isEqualTo(TIME);
+        assertThat(report.ended()).contains(TIME.plusSeconds(1));
+        assertThat(report.changes()).containsExactly(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d"));
+        assertThat(report.stages()).isEqualTo(RolloutStage.parseList("1,10%,tag:a=b,all"));
+        assertThat(report.soak()).hasMinutes(2);
+        assertThat(report.remaining()).hasSeconds(9);
+        assertThat(report.waitingFor()).isEqualTo("an approval");
+        assertThat(report.services()).containsExactly("web");
+        assertThat(report.keys(RolloutReport.Coverage.UNTESTED)).containsExactly("b");
+        assertThat(report.deployment().orElseThrow())
+                .extracting(each -> each.allowsUntested(), each -> each.deadline(), each -> each.approvals())
+                .containsExactly(true, TIME, List.of(1));
+        assertThat(report.hostsOf(1).getFirst())
+                .extracting(each -> each.name(), each -> each.state(), each -> each.reason(), each -> each.role())
+                .containsExactly("web-1", RolloutReport.HostState.FAILED, "check", RolloutReport.Role.USER);
     }
 
     private static CatalogBatch catalog() {

@@ -3,29 +3,19 @@ package dev.rumor.client.cli.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.ClientSide;
-import dev.rumor.client.DeployReport;
-import dev.rumor.client.DeployResult;
 import dev.rumor.client.FakeDaemon;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutDetails;
-import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutReport.Coverage;
-import dev.rumor.client.RolloutReport.Role;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.RolloutInfo;
-import dev.rumor.wire.mapping.DeployMapper;
+import dev.rumor.proto.client.v2.RolloutReply;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -35,33 +25,34 @@ class RolloutFollowerTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private static RolloutReport report(String state, Duration deadline) {
-        Map<String, Role> roles =
-                new TreeMap<>(Map.of("a", Role.USER, "b", Role.UNKNOWN, "c", Role.ABSENT, "d", Role.MAINTENANCE));
-        RolloutInfo.Builder info = RolloutInfo.newBuilder().setId("r1").setState(state);
-        info.getPlanBuilder().addStages("all");
-        roles.keySet().forEach(name -> info.addHostsBuilder().setName(name).setState("waiting"));
-        return new RolloutReport(
-                ClientSide.decode(info.build(), List.of(KeyChange.delete("k"))),
-                Map.of("k", Coverage.UNKNOWN),
-                0,
-                roles,
-                List.of(),
-                Optional.of(new RolloutReport.Deployment(false, Instant.EPOCH.plus(deadline), List.of())),
-                "a read\033",
-                false,
-                Duration.ofMinutes(2));
+    private static RolloutInfo report(String state, Duration deadline) {
+        RolloutInfo.Builder info = RolloutInfo.newBuilder()
+                .setId("r1")
+                .setState(state)
+                .putCoverage("k", "unknown")
+                .setWaitingFor("a read\033")
+                .setRemainingMs(120_000);
+        info.getPlanBuilder().addStages("all").addChangesBuilder().setKey("k");
+        info.getDeploymentBuilder().setDeadlineMs(deadline.toMillis());
+        new TreeMap<>(Map.of("a", "user", "b", "unknown", "c", "absent", "d", "maintenance"))
+                .forEach((name, role) ->
+                        info.addHostsBuilder().setName(name).setState("waiting").setRole(role));
+        return info.build();
     }
 
     private static ClientReply.Builder reply(String state, Duration deadline) {
-        DeployResult result = new DeployResult(Optional.of(report(state, deadline)), List.of(), 0, false);
-        return ClientReply.newBuilder().setRollout(DeployMapper.toProtobuf(new DeployReport(result, List.of())));
+        return ClientReply.newBuilder().setRollout(RolloutReply.newBuilder().setStatus(report(state, deadline)));
     }
 
     private static Cli.Result deploy(Duration deadline, FakeDaemon.RequestHandler status) {
         try (FakeDaemon daemon = FakeDaemon.start()) {
-            daemon.on(AskedCase.DEPLOYMENT, (request, client) -> client.reply(request, reply("running", deadline)));
-            daemon.on(AskedCase.ROLLOUT, status);
+            daemon.on(AskedCase.ROLLOUT, (request, client) -> {
+                if (request.getRollout().hasPlan()) {
+                    client.reply(request, reply("running", deadline));
+                } else {
+                    status.handle(request, client);
+                }
+            });
             return Cli.run(daemon, "k=1", "deploy", "--format=env");
         }
     }
@@ -104,7 +95,7 @@ class RolloutFollowerTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RolloutPrinter printer =
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
-        printer.show(RolloutDetails.of(report("running", HOUR)));
+        printer.show(RolloutResults.report(report("running", HOUR)));
         out.reset();
 
         for (int seconds = 60; seconds > 0; seconds--) {

@@ -3,29 +3,20 @@ package dev.rumor.client.cli.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.ClientSide;
 import dev.rumor.client.FakeDaemon;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutDetails;
-import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.shared.RolloutResults;
 import dev.rumor.client.text.HiddenValues;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutInfo;
-import dev.rumor.wire.mapping.RolloutMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,16 +25,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RolloutPrinterTest {
 
     /// One stage with 1,000 hosts, of which the first ones have this state.
-    private static RolloutStatus status(String state, int count, String hostState) {
+    private static RolloutInfo status(String state, int count, String hostState) {
         RolloutInfo.Builder info = RolloutInfo.newBuilder().setId("r1").setState(state);
-        info.getPlanBuilder().addStages("all");
+        info.getPlanBuilder().addStages("all").addChangesBuilder().setKey("k");
         for (int k = 0; k < 1000; k++) {
             info.addHostsBuilder()
                     .setName("n" + k)
+                    .setRole("member")
                     .setState(k < count ? hostState : "soaking")
                     .setReason("a\n\033b");
         }
-        return ClientSide.decode(info.build(), List.of(KeyChange.delete("k")));
+        return info.build();
     }
 
     @ParameterizedTest
@@ -54,7 +46,7 @@ class RolloutPrinterTest {
                 new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false, HiddenValues.NONE);
 
         for (int count = 0; count <= 1000; count += 20) {
-            progress.show(RolloutDetails.of(RolloutReport.of(status("running", count, state))));
+            progress.show(RolloutResults.report(status("running", count, state)));
         }
 
         assertThat(out.toString(UTF_8)).contains("n9 and 990 more").doesNotContain("\033");
@@ -62,16 +54,18 @@ class RolloutPrinterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ABSENT, waiting, stopped job", "USER, failed, ''"})
-    void theOutputOfAFailedGateDoesNotMakeAHostOneWithAStoppedJob(RolloutReport.Role role, String state, String text) {
+    @CsvSource({"true, stopped job", "false, absent"})
+    void onlyItsFieldMakesAHostOneWithAStoppedJob(boolean hasStoppedJob, String text) {
         RolloutInfo.Builder info = RolloutInfo.newBuilder().setId("r1").setState("failed");
-        info.getPlanBuilder().addStages("all");
-        info.addHostsBuilder().setName("n1").setState(state).setReason("one of its jobs has stopped");
-        RolloutStatus status = ClientSide.decode(info.build(), List.of(KeyChange.delete("k")));
-        RolloutReport report = new RolloutReport(
-                status, Map.of(), 0, Map.of("n1", role), List.of(), Optional.empty(), "", false, Duration.ZERO);
+        info.addHostsBuilder()
+                .setName("n1")
+                .setState("waiting")
+                .setRole("absent")
+                .setHasStoppedJob(hasStoppedJob)
+                .setReason("one of its jobs has stopped");
 
-        assertThat(RolloutText.role(report, status.hosts().getFirst())).isEqualTo(text);
+        assertThat(RolloutText.unawaitedHosts(RolloutResults.report(info.build())))
+                .containsExactly("not awaited (" + text + "): n1");
     }
 
     @Test
@@ -79,7 +73,7 @@ class RolloutPrinterTest {
         Pipe pipe = Pipe.open();
         pipe.source().close();
         ClientReply.Builder reply = ClientReply.newBuilder();
-        reply.getRolloutBuilder().setStatus(RolloutMapper.toProtobuf(status("failed", 1, "failed"), true));
+        reply.getRolloutBuilder().setStatus(status("failed", 1, "failed"));
         try (FakeDaemon daemon = FakeDaemon.start();
                 OutputStream out = Channels.newOutputStream(pipe.sink())) {
             daemon.on(ClientRequest.AskedCase.ROLLOUT, (request, client) -> client.reply(request, reply));

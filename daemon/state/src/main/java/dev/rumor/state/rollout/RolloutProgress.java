@@ -72,7 +72,7 @@ public record RolloutProgress(
         MAINTENANCE,
         /// It has left the cluster since the start.
         LEFT,
-        /// Its job for the keys does not run. Only entries have this role; a status shows such a member as absent.
+        /// Its job for the keys does not run.
         STOPPED;
 
         /// Whether its silence pauses the rollout, and its return to the stable values fails it.

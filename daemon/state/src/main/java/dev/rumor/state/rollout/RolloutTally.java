@@ -296,13 +296,14 @@ final class RolloutTally {
     private List<HostProgress> withStoppedJobs() {
         return IntStream.range(0, hosts.size())
                 .mapToObj(k -> jobs.hasStopped(k) && hosts.get(k).phase() == HostPhase.HEALTHY
-                        ? asStopped(hosts.get(k), HostPhase.HEALTHY, Role.STOPPED)
+                        ? asStopped(hosts.get(k), HostPhase.HEALTHY)
                         : hosts.get(k))
                 .toList();
     }
 
-    private static HostProgress asStopped(HostProgress host, HostPhase phase, Role role) {
-        return new HostProgress(host.origin(), host.stage(), host.hasGates(), phase, remark(Role.STOPPED), role);
+    private static HostProgress asStopped(HostProgress host, HostPhase phase) {
+        return new HostProgress(
+                host.origin(), host.stage(), host.hasGates(), phase, remark(Role.STOPPED), Role.STOPPED);
     }
 
     /// The changes of the record that makes the values stable.
@@ -414,8 +415,7 @@ final class RolloutTally {
                 definition.stages(),
                 rollout.stage(),
                 withStoppedJobs().stream()
-                        .map(each ->
-                                each.role() == Role.STOPPED ? asStopped(each, HostPhase.WAITING, Role.ABSENT) : each)
+                        .map(each -> each.role() == Role.STOPPED ? asStopped(each, HostPhase.WAITING) : each)
                         .sorted(Comparator.comparingInt(HostProgress::stage))
                         .toList(),
                 definition.soak(),

@@ -107,7 +107,7 @@ class RolloutWavesTest {
     }
 
     private void assertStopped(String name) {
-        assertThat(progress(name).role()).isEqualTo(Role.ABSENT);
+        assertThat(progress(name).role()).isEqualTo(Role.STOPPED);
         assertThat(progress(name).phase()).isEqualTo(HostPhase.WAITING);
         assertThat(progress(name).reason()).endsWith("one of its jobs has stopped");
     }

@@ -4,11 +4,9 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.DeployPlan;
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
@@ -103,25 +101,25 @@ public final class DeployCommand extends RolloutCommand {
     void run() {
         source.checkPruning(prune, force, spec);
         Optional<InputSigner> signer = sign.signer(source, node, spec, stdio::printError);
-        DeployReport deployed;
+        DeployResult deployed;
         try {
-            deployed = send(emptyPlan(), uncheckedSyntax.patterns(), signer, source.read(stdio, hide));
+            deployed = send(emptyPlan(), signer, source.read(stdio, hide));
         } catch (OutOfMemoryError e) {
             throw ImportSource.tooLarge();
         }
         RolloutPrinter.print(
                 stdio, out -> new DeployPrinter(out, json, hide.values(), signer.isPresent()).print(deployed));
-        deployed.result().rollout().ifPresent(report -> {
+        deployed.rollout().ifPresent(report -> {
             if (!json) {
                 deployed.warnings().forEach(warning -> stdio.printError("warning: " + warning));
             }
             stages.warnOfUnselectedHosts(stdio);
             if (!dryRun) {
-                follow(RolloutDetails.of(report), true);
+                follow(report, true);
             }
         });
         if (!dryRun) {
-            awaitJobs(within -> results(deployed.result(), within));
+            awaitJobs(within -> results(deployed, within));
         }
     }
 
@@ -132,7 +130,7 @@ public final class DeployCommand extends RolloutCommand {
         try (ReconnectingClient daemon = connectForWait()) {
             return ContinuedWait.run(daemon, within, Duration.ZERO, (client, time) -> {
                 // This can be another node than the one that has reported the end.
-                deployed.rollout().ifPresent(report -> client.awaitRolloutDetails(report.id(), details -> {}));
+                deployed.rollout().ifPresent(report -> client.awaitRolloutReport(report.id()));
                 return client.awaitJobs(keys, time);
             });
         }
@@ -146,7 +144,7 @@ public final class DeployCommand extends RolloutCommand {
                 .sorted()
                 .toList();
         return DeployPlan.of(stages.plan(List.of()))
-                .services(stages.services())
+                .skipSyntaxCheck(uncheckedSyntax.patterns())
                 .deadline(deadline)
                 .allowUntested(allowsUntested)
                 .approveAfter(numbers);
@@ -163,8 +161,7 @@ public final class DeployCommand extends RolloutCommand {
         return number;
     }
 
-    private DeployReport send(
-            DeployPlan emptyPlan, List<String> unchecked, Optional<InputSigner> signer, List<InputKey> input) {
+    private DeployResult send(DeployPlan emptyPlan, Optional<InputSigner> signer, List<InputKey> input) {
         if (input.isEmpty()) {
             // A failed checkout must neither pass as "no change" nor prune all keys.
             throw RumorException.failed("the input has no keys, so nothing was deployed: check the path");
@@ -176,12 +173,11 @@ public final class DeployCommand extends RolloutCommand {
             DeployPlan plan = withKeys(
                     withPruning(emptyPlan, client), keys, client.status().limits());
             inputKeys = keys.stream().map(InputKey::key).toList();
-            DeployReport report =
-                    dryRun ? client.planDeployment(plan, unchecked) : start(() -> client.deploy(plan, unchecked));
+            DeployResult result = dryRun ? client.planDeployment(plan) : start(() -> client.deploy(plan));
             if (signer.isEmpty()) {
-                UnsignedWrites.warn(client, report.result().changes(), stdio);
+                UnsignedWrites.warn(client, result.changes(), stdio);
             }
-            return report;
+            return result;
         }
     }
 

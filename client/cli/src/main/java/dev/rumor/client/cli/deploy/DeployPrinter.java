@@ -1,10 +1,8 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.DeployReport;
 import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.cli.formats.KeyWording;
@@ -21,10 +19,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSigned) {
 
-    void print(DeployReport deployed) {
-        DeployResult result = deployed.result();
+    void print(DeployResult result) {
         if (json) {
-            JsonObject object = hidden.filter(RolloutJson.result(deployed));
+            JsonObject object = hidden.filter(RolloutJson.result(result));
             // Scripts find the result in the last line, also if no rollout follows.
             out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
         } else if (result.rollout().isEmpty()) {
@@ -63,11 +60,10 @@ record DeployPrinter(Output out, boolean json, HiddenValues hidden, boolean isSi
     }
 
     private void printHosts(RolloutReport report) {
-        RolloutStatus status = report.status();
         List<Integer> approvals =
                 report.deployment().map(RolloutReport.Deployment::approvals).orElse(List.of());
-        for (int stage = 0; stage < status.stages().size() && !status.hosts().isEmpty(); stage++) {
-            line("  stage " + RolloutText.stage(status, stage) + ": "
+        for (int stage = 0; stage < report.stages().size() && !report.hosts().isEmpty(); stage++) {
+            line("  stage " + RolloutText.stage(report, stage) + ": "
                     + RolloutText.names(RolloutText.hostsOf(report, stage))
                     + (approvals.contains(stage + 1) ? "; then an approval" : ""));
         }

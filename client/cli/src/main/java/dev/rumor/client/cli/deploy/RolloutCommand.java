@@ -2,7 +2,6 @@ package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -100,9 +99,9 @@ public abstract class RolloutCommand implements Callable<Integer> {
     ///
     /// @param isOwn whether this command has started the rollout
     /// @throws RumorException unless the rollout has succeeded
-    void follow(RolloutDetails first, boolean isOwn) {
+    void follow(RolloutReport first, boolean isOwn) {
         RolloutReport end =
                 new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json, hide.values())).follow(first, isOwn);
-        new RolloutOutcome(node, stdio, json, hide.values()).report(first.report(), end);
+        new RolloutOutcome(node, stdio, json, hide.values()).report(first, end);
     }
 }

@@ -2,9 +2,7 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -15,7 +13,6 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.signing.UnsignedWrites;
 import dev.rumor.client.json.RolloutJson;
 import dev.rumor.client.text.HiddenValues;
-import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
@@ -67,9 +64,9 @@ final class RolloutControlCommand extends RolloutCommand {
         try (ReconnectingClient daemon = connectForWait()) {
             RumorClient client = daemon.current();
             switch (action) {
-                case ABORT -> print(client, client.abortRollout(id));
+                case ABORT -> print(client.abortRollout(id));
                 case RESUME -> resume(client);
-                case PROMOTE -> print(client, client.promoteRollout(id));
+                case PROMOTE -> print(client.promoteRollout(id));
                 case APPROVE -> approve(client);
                 case UNDO -> undo(daemon);
             }
@@ -77,30 +74,29 @@ final class RolloutControlCommand extends RolloutCommand {
     }
 
     private void resume(RumorClient client) {
-        RolloutStatus status =
+        RolloutReport report =
                 tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
-        if (status.state() == RolloutStatus.State.PAUSED) {
-            throw RumorException.failed(RolloutText.result(client.rolloutReport(id)));
+        if (report.state() == RolloutReport.State.PAUSED) {
+            throw RumorException.failed(RolloutText.result(report));
         }
-        print(client, status);
-        if (status.state() == RolloutStatus.State.RUNNING && !json) {
+        print(report);
+        if (report.state() == RolloutReport.State.RUNNING && !json) {
             stdio.printError("the rollout pauses again if a stage has more silent hosts than --tolerate "
-                    + status.tolerated() + " allows; 'rumor rollout status --follow " + id + "' waits for the result");
+                    + report.tolerated() + " allows; 'rumor rollout status --follow " + id + "' waits for the result");
         }
     }
 
     private void approve(RumorClient client) {
         RolloutReport report = client.approveRollout(id);
         check(report);
-        print(client, report, "approved; " + RolloutText.result(report));
+        print(report, "approved; " + RolloutText.result(report));
     }
 
     private void undo(ReconnectingClient daemon) {
         RumorClient client = daemon.current();
         RolloutReport report = client.undoRollout(id, message.text());
-        print(client, report, "rollout " + id + " undone: its keys have their previous values");
-        List<String> keys =
-                report.status().changes().stream().map(KeyChange::key).toList();
+        print(report, "rollout " + id + " undone: its keys have their previous values");
+        List<String> keys = report.keys();
         UnsignedWrites.warnOfKeys(client, keys, stdio);
         awaitJobs(
                 within -> ContinuedWait.run(daemon, within, Duration.ZERO, (each, time) -> each.awaitJobs(keys, time)));
@@ -108,7 +104,7 @@ final class RolloutControlCommand extends RolloutCommand {
 
     /// Another end of the rollout can win against the request.
     private void check(RolloutReport report) {
-        boolean hasWorked = switch (report.status().state()) {
+        boolean hasWorked = switch (report.state()) {
             case RUNNING, PAUSED -> action == Action.RESUME || action == Action.APPROVE;
             case COMPLETED -> action != Action.ABORT;
             case FAILED, ABORTED, SUPERSEDED -> action == Action.ABORT;
@@ -118,25 +114,15 @@ final class RolloutControlCommand extends RolloutCommand {
         }
     }
 
-    private void print(RumorClient client, RolloutStatus status) {
-        RolloutReport report = RolloutReport.of(status);
+    private void print(RolloutReport report) {
         check(report);
-        print(client, report, RolloutText.result(report));
+        print(report, RolloutText.result(report));
     }
 
-    private void print(RumorClient client, RolloutReport report, String text) {
+    private void print(RolloutReport report, String text) {
         HiddenValues hidden = hide.values();
-        stdio.out().println(json ? hidden.filter(details(client, report)) : TerminalText.escape(hidden.filter(text)));
+        stdio.out()
+                .println(json ? hidden.filter(RolloutJson.status(report)) : TerminalText.escape(hidden.filter(text)));
         stdio.out().flush();
-    }
-
-    /// The change has succeeded, so a failure of this second request must not fail the command.
-    private JsonObject details(RumorClient client, RolloutReport known) {
-        try {
-            return RolloutJson.status(client.rolloutDetails(id));
-        } catch (RumorException e) {
-            stdio.printError("cannot read the details of the rollout: " + e.getMessage());
-            return RolloutJson.status(known.status());
-        }
     }
 }

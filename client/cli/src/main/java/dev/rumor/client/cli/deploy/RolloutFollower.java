@@ -1,8 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -41,20 +39,19 @@ final class RolloutFollower {
     ///
     /// @param mayAbort whether to abort a deployment that is still open after its deadline
     /// @throws RumorException if the result is unknown
-    RolloutReport follow(RolloutDetails details, boolean mayAbort) {
-        RolloutReport first = details.report();
+    RolloutReport follow(RolloutReport first, boolean mayAbort) {
         String id = first.id();
         Thread notice = new Thread(() -> stdio.printError("the rollout continues without this command; follow it with"
                 + " 'rumor rollout status --follow " + id + "', or end it with 'rumor rollout abort " + id + "'"));
         Runtime.getRuntime().addShutdownHook(notice);
         try {
-            progress.show(details);
-            if (first.status().state().hasEnded()) {
+            progress.show(first);
+            if (first.state().hasEnded()) {
                 return first;
             }
             return first.deployment()
                     // Both times come from the daemon, whose clock can differ from that of this host.
-                    .map(deployment -> Duration.between(first.status().started(), deployment.deadline()))
+                    .map(deployment -> Duration.between(first.started(), deployment.deadline()))
                     .map(limit -> awaitDeployment(id, limit, mayAbort))
                     .orElseGet(() -> awaitEnd(id));
         } finally {
@@ -88,7 +85,7 @@ final class RolloutFollower {
 
     /// The advancing daemon may be gone, while another node of `--node` answers.
     private Optional<RolloutReport> abort(String id, BackgroundCall<RolloutReport> end) {
-        BackgroundCall<RolloutStatus> request = new BackgroundCall<>(() -> {
+        BackgroundCall<RolloutReport> request = new BackgroundCall<>(() -> {
             try (RumorClient client = node.connect()) {
                 return client.abortRollout(id);
             }
@@ -101,20 +98,20 @@ final class RolloutFollower {
     private RolloutReport awaitEnd(String id) {
         while (true) {
             try (RumorClient client = node.connect()) {
-                return client.awaitRolloutDetails(id, this::show).report();
+                return client.awaitRolloutReport(id, this::show);
             } catch (RumorException e) {
                 pauseOrFail(id, e);
             }
         }
     }
 
-    private void show(RolloutDetails details) {
+    private void show(RolloutReport report) {
         if (isDisconnected) {
             stdio.printError("connected again");
         }
         isDisconnected = false;
         refused = Duration.ZERO;
-        progress.show(details);
+        progress.show(report);
     }
 
     /// A refusal can be temporary too: another node may lack the rollout, and a new daemon replaces its token.

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.RolloutDetails;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
@@ -27,7 +26,7 @@ final class RolloutListCommand extends RolloutCommand {
     @Override
     void run() {
         try (RumorClient client = node.connect()) {
-            List<RolloutDetails> all = client.rolloutDetails();
+            List<RolloutReport> all = client.rollouts();
             if (json) {
                 stdio.out()
                         .println(JsonObject.array(all.stream()
@@ -41,13 +40,12 @@ final class RolloutListCommand extends RolloutCommand {
         stdio.out().flush();
     }
 
-    private void print(List<RolloutDetails> all) {
+    private void print(List<RolloutReport> all) {
         Table table = new Table().row("ID", "STATE", "STAGE", "STARTED", "KEYS", "MESSAGE");
-        for (RolloutDetails details : all) {
-            RolloutStatus each = details.status();
+        for (RolloutReport each : all) {
             table.row(
                     each.id(),
-                    details.isUndone() ? "undone" : each.state().label(),
+                    each.isUndone() ? "undone" : each.state().label(),
                     RolloutText.stage(each, each.stage()),
                     Timestamps.format(each.started()),
                     RolloutText.keys(each, 1),

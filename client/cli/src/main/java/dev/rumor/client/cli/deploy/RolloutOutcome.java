@@ -2,7 +2,6 @@ package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.KeyUsage;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.NodeOptions;
@@ -41,21 +40,20 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
             }
             return;
         }
-        if (end.status().state() == RolloutStatus.State.COMPLETED) {
+        if (end.state() == RolloutReport.State.COMPLETED) {
             throw RumorException.failed("rollout " + end.id() + " completed without a test of "
                     + KeyWording.count(end.untestedKeys()) + " ("
                     + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
                     + end.id() + "' reverts it");
         }
         // Scripts expect a single line from a plain rollout that has failed.
-        if (end.status().state() == RolloutStatus.State.FAILED
+        if (end.state() == RolloutReport.State.FAILED
                 && end.deployment().isPresent()
                 && !end.coverage().isEmpty()) {
             explainFailure(end);
         }
         // A deployment that waits for a read ends at its deadline.
-        if (end.status().state() == RolloutStatus.State.ABORTED
-                && end.status().reason().contains("waiting for a read")) {
+        if (end.state() == RolloutReport.State.ABORTED && end.reason().contains("waiting for a read")) {
             end.keys(RolloutReport.Coverage.UNTESTED).stream().findFirst().ifPresent(this::nameReaders);
         }
         throw RumorException.failed(RolloutText.result(end));
@@ -95,7 +93,7 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
 
     private void printOutput(RolloutReport end, String keys, boolean isPrefix) {
         try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(keys, isPrefix))) {
-            call.await(USAGE_TIME).ifPresent(usage -> printCommands(end.status(), usage));
+            call.await(USAGE_TIME).ifPresent(usage -> printCommands(end, usage));
         } catch (RumorException e) {
             stdio.printError("cannot ask for the output of failed commands: " + e.getMessage());
         }
@@ -107,10 +105,10 @@ record RolloutOutcome(NodeOptions node, Stdio stdio, boolean json, HiddenValues 
         }
     }
 
-    private void printCommands(RolloutStatus status, KeyUsage usage) {
-        List<String> failed = status.hosts().stream()
-                .filter(host -> host.state() == RolloutStatus.HostState.FAILED)
-                .map(RolloutStatus.Host::name)
+    private void printCommands(RolloutReport report, KeyUsage usage) {
+        List<String> failed = report.hosts().stream()
+                .filter(host -> host.state() == RolloutReport.HostState.FAILED)
+                .map(RolloutReport.Host::name)
                 .limit(MAX_EXPLAINED_HOSTS)
                 .toList();
         usage.hosts().stream()

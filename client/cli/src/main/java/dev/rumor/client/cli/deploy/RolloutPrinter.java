@@ -2,9 +2,7 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.json.RolloutJson;
@@ -47,16 +45,15 @@ final class RolloutPrinter {
         this.hidden = hidden;
     }
 
-    synchronized void show(RolloutDetails details) {
-        RolloutReport report = details.report();
+    synchronized void show(RolloutReport report) {
         if (!json) {
             List<String> lines = lines(report);
-            if (details.isUndone()) {
+            if (report.isUndone()) {
                 lines.add("rollout " + report.id() + " was undone afterwards");
             }
             print(stdio, out -> lines.forEach(line -> out.println(TerminalText.escape(hidden.filter(line)))));
         } else if (last == null || report.hasChangedSince(last)) {
-            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(details))));
+            print(stdio, out -> out.println(hidden.filter(RolloutJson.status(report))));
         }
         last = report;
     }
@@ -65,10 +62,7 @@ final class RolloutPrinter {
     ///
     /// @param timeLeft until the deadline
     synchronized void showWait(Duration timeLeft) {
-        if (json
-                || last == null
-                || last.status().state().hasEnded()
-                || last.waitingFor().isEmpty()) {
+        if (json || last == null || last.state().hasEnded() || last.waitingFor().isEmpty()) {
             return;
         }
         Duration pause = last.waitingFor().equals(shownWait) ? MAX_PAUSE : MIN_PAUSE;
@@ -93,13 +87,12 @@ final class RolloutPrinter {
     }
 
     private List<String> lines(RolloutReport report) {
-        RolloutStatus status = report.status();
         List<String> lines = new ArrayList<>();
         if (last == null) {
-            lines.add("rollout " + status.id() + " of " + RolloutText.keys(status, RolloutText.MAX_NAMES)
-                    + ", soak time " + Quantity.format(status.soak()));
+            lines.add("rollout " + report.id() + " of " + RolloutText.keys(report, RolloutText.MAX_NAMES)
+                    + ", soak time " + Quantity.format(report.soak()));
         }
-        for (int stage = 0; stage <= status.stage() && !status.hosts().isEmpty(); stage++) {
+        for (int stage = 0; stage <= report.stage() && !report.hosts().isEmpty(); stage++) {
             addStage(lines, report, stage);
         }
         // The plan of a deployment has already listed these hosts.
@@ -110,7 +103,7 @@ final class RolloutPrinter {
                 .filter(line -> !listed.contains(line))
                 .forEach(lines::add);
         // An unsuccessful end is the error of the command.
-        boolean isError = status.state().hasEnded() && !report.hasSucceeded();
+        boolean isError = report.state().hasEnded() && !report.hasSucceeded();
         if (hasNewState(report) && !isError) {
             lines.add(RolloutText.result(report));
         }
@@ -118,40 +111,36 @@ final class RolloutPrinter {
     }
 
     private boolean hasNewState(RolloutReport report) {
-        RolloutStatus status = report.status();
         if (last == null) {
-            return status.state() != RolloutStatus.State.RUNNING;
+            return report.state() != RolloutReport.State.RUNNING;
         }
-        return status.state() != last.status().state()
-                || report.awaitsApproval()
-                        && (!last.awaitsApproval()
-                                || status.stage() != last.status().stage());
+        return report.state() != last.state()
+                || report.awaitsApproval() && (!last.awaitsApproval() || report.stage() != last.stage());
     }
 
     private void addStage(List<String> lines, RolloutReport report, int stage) {
-        RolloutStatus status = report.status();
-        List<RolloutStatus.Host> hosts = RolloutText.hostsOf(report, stage);
+        List<RolloutReport.Host> hosts = RolloutText.hostsOf(report, stage);
         if (stage == begunStages) {
-            lines.add("stage " + RolloutText.stage(status, stage) + ": " + RolloutText.names(hosts));
+            lines.add("stage " + RolloutText.stage(report, stage) + ": " + RolloutText.names(hosts));
             begunStages++;
             shownWait = "";
-            boolean isSoaking = hosts.stream().anyMatch(host -> host.state() == RolloutStatus.HostState.SOAKING);
-            if (isSoaking && !status.state().hasEnded() && report.deployment().isEmpty() && stdio.printsToTerminal()) {
-                lines.add("  soaking for " + Quantity.format(status.soak()));
+            boolean isSoaking = hosts.stream().anyMatch(host -> host.state() == RolloutReport.HostState.SOAKING);
+            if (isSoaking && !report.state().hasEnded() && report.deployment().isEmpty() && stdio.printsToTerminal()) {
+                lines.add("  soaking for " + Quantity.format(report.soak()));
             }
         }
-        addHosts(lines, last == null ? List.of() : last.status().hostsOf(stage), hosts);
+        addHosts(lines, last == null ? List.of() : last.hostsOf(stage), hosts);
     }
 
-    private static void addHosts(List<String> lines, List<RolloutStatus.Host> before, List<RolloutStatus.Host> now) {
-        Set<RolloutStatus.Host> known = new HashSet<>(before);
+    private static void addHosts(List<String> lines, List<RolloutReport.Host> before, List<RolloutReport.Host> now) {
+        Set<RolloutReport.Host> known = new HashSet<>(before);
         int total = now.size();
         RolloutText.byState(now).forEach((state, hosts) -> {
-            if (state == RolloutStatus.HostState.WAITING || state == RolloutStatus.HostState.SOAKING) {
+            if (state == RolloutReport.HostState.WAITING || state == RolloutReport.HostState.SOAKING) {
                 return;
             }
             long earlier = before.stream().filter(host -> host.state() == state).count();
-            int named = state == RolloutStatus.HostState.HEALTHY && total > RolloutText.MAX_NAMES
+            int named = state == RolloutReport.HostState.HEALTHY && total > RolloutText.MAX_NAMES
                     ? 0
                     : RolloutText.MAX_NAMES;
             hosts.stream()

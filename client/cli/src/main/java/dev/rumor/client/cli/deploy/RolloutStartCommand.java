@@ -4,7 +4,6 @@ import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;
@@ -68,16 +67,16 @@ final class RolloutStartCommand extends RolloutCommand {
         RolloutPlan plan = stages.plan(changes());
         RolloutReport report;
         try (RumorClient client = node.connect()) {
-            report = start(() -> client.startRollout(plan, stages.services()));
+            report = start(() -> client.startRollout(plan));
             UnsignedWrites.warn(client, plan.changes(), stdio);
         }
-        if (!report.status().hasGates()) {
+        if (!report.hasGates()) {
             stdio.printError("warning: no host of this rollout is known to have a gate, so a bad value may reach all"
                     + " hosts. A check that already fails does not count: see 'rumor service list', or add a health"
                     + " check or 'rumor watch --exec'");
         }
         stages.warnOfUnselectedHosts(stdio);
-        follow(RolloutDetails.of(report), true);
+        follow(report, true);
     }
 
     private List<KeyChange> changes() throws IOException {

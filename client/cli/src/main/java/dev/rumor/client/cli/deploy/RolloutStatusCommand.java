@@ -4,9 +4,7 @@ import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutAction;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -46,52 +44,53 @@ final class RolloutStatusCommand extends RolloutCommand {
 
     @Override
     void run() {
-        RolloutDetails details = read();
+        RolloutReport report = read();
         if (follows) {
-            follow(details, false);
+            follow(report, false);
             return;
         }
         if (json) {
-            stdio.out().println(hide.values().filter(RolloutJson.status(details)));
+            stdio.out().println(hide.values().filter(RolloutJson.status(report)));
         } else {
-            printPlan(details);
+            printPlan(report);
             stdio.out().println("");
-            printHosts(details.report());
+            printHosts(report);
         }
         stdio.out().flush();
     }
 
-    private RolloutDetails read() {
+    private RolloutReport read() {
         try (RumorClient client = node.connect()) {
             if (!isNewest) {
-                return client.rolloutDetails(id);
+                return client.rollout(id);
             }
-            return client.rolloutDetails().stream()
+            return client.rollouts().stream()
                     .findFirst()
                     .orElseThrow(() -> RumorException.of(ErrorCode.NOT_KNOWN, "this node knows no rollout"));
         }
     }
 
-    private void printPlan(RolloutDetails details) {
-        RolloutReport report = details.report();
-        RolloutStatus status = report.status();
+    private void printPlan(RolloutReport report) {
         Table table = new Table()
-                .row("rollout", status.id())
-                .row("state", hide.values().filter(RolloutText.state(details)) + RolloutText.hint(report))
-                .row("keys", RolloutText.keys(status, RolloutText.MAX_NAMES))
-                .row("author", RolloutText.author(status));
-        if (!status.message().isEmpty()) {
-            table.row("message", status.message());
+                .row("rollout", report.id())
+                .row(
+                        "state",
+                        hide.values().filter(RolloutText.state(report) + (report.isUndone() ? ", and then undone" : ""))
+                                + RolloutText.hint(report))
+                .row("keys", RolloutText.keys(report, RolloutText.MAX_NAMES))
+                .row("author", RolloutText.author(report));
+        if (!report.message().isEmpty()) {
+            table.row("message", report.message());
         }
-        table.row("started", Timestamps.format(status.started()));
-        for (RolloutAction action : details.actions()) {
+        table.row("started", Timestamps.format(report.started()));
+        for (RolloutAction action : report.actions()) {
             String author = action.author().map(each -> " by " + each).orElse("");
             table.row(title(action.kind()), Timestamps.format(action.time()) + author);
         }
-        status.ended().ifPresent(time -> table.row("ended", Timestamps.format(time)));
-        table.row("soak time", Quantity.format(status.soak()))
-                .row("tolerated", Quantity.number(status.tolerated()))
-                .row("advanced by", status.advancingMember());
+        report.ended().ifPresent(time -> table.row("ended", Timestamps.format(time)));
+        table.row("soak time", Quantity.format(report.soak()))
+                .row("tolerated", Quantity.number(report.tolerated()))
+                .row("advanced by", report.advancingMember());
         addTests(report, table);
         addOutlook(report, table);
         table.print(stdio.out());
@@ -137,30 +136,29 @@ final class RolloutStatusCommand extends RolloutCommand {
     }
 
     private void printHosts(RolloutReport report) {
-        RolloutStatus status = report.status();
         Table table = new Table().row("STAGE", "STATE", "HOSTS");
-        for (int stage = 0; stage < status.stages().size(); stage++) {
-            String name = RolloutText.stage(status, stage);
-            status.hostsOf(stage).stream()
+        for (int stage = 0; stage < report.stages().size(); stage++) {
+            String name = RolloutText.stage(report, stage);
+            report.hostsOf(stage).stream()
                     .collect(Collectors.groupingBy(host -> label(report, host), TreeMap::new, Collectors.toList()))
                     .forEach((label, hosts) -> table.row(name, label, RolloutText.names(hosts)));
         }
         table.print(stdio.out());
     }
 
-    private static String label(RolloutReport report, RolloutStatus.Host host) {
-        String role = RolloutText.role(report, host);
-        if (!RolloutText.takesPart(report.roleOf(host))) {
+    private static String label(RolloutReport report, RolloutReport.Host host) {
+        String role = RolloutText.role(host.role());
+        if (!RolloutText.takesPart(host.role())) {
             return role;
         }
-        return state(report.status(), host) + (role.isEmpty() ? "" : " (" + role + ")");
+        return state(report, host) + (role.isEmpty() ? "" : " (" + role + ")");
     }
 
-    private static String state(RolloutStatus status, RolloutStatus.Host host) {
+    private static String state(RolloutReport report, RolloutReport.Host host) {
         String label = host.state().label();
         return switch (host.state()) {
-            case WAITING -> status.state().hasEnded() ? "not begun" : label;
-            case SOAKING -> status.state().hasEnded() ? "no result" : label;
+            case WAITING -> report.state().hasEnded() ? "not begun" : label;
+            case SOAKING -> report.state().hasEnded() ? "no result" : label;
             case HEALTHY -> host.reason().isEmpty() ? label : label + " without a gate";
             case FAILED, SILENT -> label;
         };

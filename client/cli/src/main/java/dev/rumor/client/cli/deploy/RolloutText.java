@@ -1,9 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.RolloutDetails;
 import dev.rumor.client.RolloutReport;
-import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.KeyWording;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.client.text.ShortList;
@@ -23,7 +20,7 @@ final class RolloutText {
     private RolloutText() {}
 
     static String result(RolloutReport report) {
-        return "rollout " + report.id() + " " + state(report.status()) + hint(report);
+        return "rollout " + report.id() + " " + state(report) + hint(report);
     }
 
     /// Empty unless the rollout is paused.
@@ -33,19 +30,9 @@ final class RolloutText {
             // The reason already names the command for the approval.
             return "; 'rumor rollout abort " + id + "' ends it";
         }
-        return report.status().state() == RolloutStatus.State.PAUSED
+        return report.state() == RolloutReport.State.PAUSED
                 ? "; see 'rumor rollout resume " + id + " --tolerate N' and 'rumor rollout abort " + id + "'"
                 : "";
-    }
-
-    /// A host with a stopped job has the role of an absent one, because a released enum cannot gain a constant. Only
-    /// the
-    /// daemon writes the reason of such a host, whereas that of a failed host can quote any program.
-    static String role(RolloutReport report, RolloutStatus.Host host) {
-        RolloutReport.Role role = report.roleOf(host);
-        return role == RolloutReport.Role.ABSENT && host.reason().endsWith("jobs has stopped")
-                ? "stopped job"
-                : role(role);
     }
 
     /// Empty for a host whose report the rollout needs.
@@ -56,27 +43,28 @@ final class RolloutText {
             case ABSENT -> "absent";
             case MAINTENANCE -> "in maintenance";
             case LEFT -> "left";
+            case STOPPED -> "stopped job";
         };
     }
 
     static boolean takesPart(RolloutReport.Role role) {
         return switch (role) {
             case USER, MEMBER, UNKNOWN -> true;
-            case ABSENT, MAINTENANCE, LEFT -> false;
+            case ABSENT, MAINTENANCE, LEFT, STOPPED -> false;
         };
     }
 
     /// The hosts that get the values in this stage.
-    static List<RolloutStatus.Host> hostsOf(RolloutReport report, int stage) {
-        return report.status().hostsOf(stage).stream()
-                .filter(host -> takesPart(report.roleOf(host)))
+    static List<RolloutReport.Host> hostsOf(RolloutReport report, int stage) {
+        return report.hostsOf(stage).stream()
+                .filter(host -> takesPart(host.role()))
                 .toList();
     }
 
     /// One line for each reason why hosts are not awaited.
     static List<String> unawaitedHosts(RolloutReport report) {
-        Map<String, List<RolloutStatus.Host>> hosts = report.status().hosts().stream()
-                .collect(Collectors.groupingBy(host -> role(report, host), TreeMap::new, Collectors.toList()));
+        Map<String, List<RolloutReport.Host>> hosts = report.hosts().stream()
+                .collect(Collectors.groupingBy(host -> role(host.role()), TreeMap::new, Collectors.toList()));
         hosts.remove("");
         return hosts.entrySet().stream()
                 .map(each -> "not awaited (" + each.getKey() + "): " + names(each.getValue()))
@@ -102,51 +90,46 @@ final class RolloutText {
         };
     }
 
-    static String state(RolloutDetails details) {
-        return state(details.status()) + (details.isUndone() ? ", and then undone" : "");
-    }
-
-    static String state(RolloutStatus status) {
-        String label = status.state().label();
-        String reason = status.reason();
+    static String state(RolloutReport report) {
+        String label = report.state().label();
+        String reason = report.reason();
         // The reason of an abort already begins with the state.
         return (reason + " ").startsWith(label + " ") ? reason : label + (reason.isEmpty() ? "" : ": " + reason);
     }
 
-    static String stage(RolloutStatus status, int index) {
-        return (index + 1) + " of " + status.stages().size() + " ("
-                + status.stages().get(index) + ")";
+    static String stage(RolloutReport report, int index) {
+        return (index + 1) + " of " + report.stages().size() + " ("
+                + report.stages().get(index) + ")";
     }
 
-    static String author(RolloutStatus status) {
-        if (status.author().isEmpty()) {
+    static String author(RolloutReport report) {
+        if (report.author().isEmpty()) {
             return "unknown";
         }
-        return status.author() + (status.isAuthorVerified() ? "" : " (unverified)");
+        return report.author() + (report.isAuthorVerified() ? "" : " (unverified)");
     }
 
-    static String keys(RolloutStatus status, int limit) {
-        int count = status.changes().size() + status.hiddenKeys();
-        List<String> shown = status.changes().stream()
-                .map(KeyChange::key)
+    static String keys(RolloutReport report, int limit) {
+        int count = report.keys().size() + report.hiddenKeys();
+        List<String> shown = report.keys().stream()
                 .sorted(Comparator.comparing(ManifestKey::matches))
                 .limit(limit)
                 .toList();
         return shown.isEmpty() ? KeyWording.count(count) : ShortList.of(shown, count);
     }
 
-    static String names(List<RolloutStatus.Host> hosts) {
+    static String names(List<RolloutReport.Host> hosts) {
         return hosts.isEmpty()
                 ? "no further host"
-                : list(hosts.stream().map(RolloutStatus.Host::name).toList());
+                : list(hosts.stream().map(RolloutReport.Host::name).toList());
     }
 
     static String list(List<String> all) {
         return ShortList.first(MAX_NAMES, all);
     }
 
-    static Map<RolloutStatus.HostState, List<RolloutStatus.Host>> byState(List<RolloutStatus.Host> hosts) {
+    static Map<RolloutReport.HostState, List<RolloutReport.Host>> byState(List<RolloutReport.Host> hosts) {
         return hosts.stream()
-                .collect(Collectors.groupingBy(RolloutStatus.Host::state, TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(RolloutReport.Host::state, TreeMap::new, Collectors.toList()));
     }
 }

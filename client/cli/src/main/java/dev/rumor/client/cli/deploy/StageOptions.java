@@ -37,15 +37,11 @@ final class StageOptions {
     }
 
     RolloutPlan plan(List<KeyChange> changes) {
-        return new RolloutPlan(changes, stages, soak, tolerated, message.text());
+        return new RolloutPlan(changes, stages, soak, tolerated, message.text(), CommandBuilder.values(services));
     }
 
     int count() {
         return stages.size();
-    }
-
-    List<String> services() {
-        return CommandBuilder.values(services);
     }
 
     void warnOfUnselectedHosts(Stdio stdio) {
