@@ -46,7 +46,7 @@ public sealed interface Event {
                 long bytes,
                 List<Entry> entries,
                 long wallMillis) {
-            this(origin, lastClock, logs, bytes, entries, wallMillis, ClusterVersion.V0_2);
+            this(origin, lastClock, logs, bytes, entries, wallMillis, ClusterVersion.LOWEST);
         }
 
         public Started with(ClusterVersion saved) {

@@ -33,7 +33,7 @@ public record Status(
             List<LogStatus> logs,
             long bytes,
             int waiting) {
-        this(origin, isCaughtUp, members, logs, bytes, waiting, ClusterVersion.V0_2, List.of());
+        this(origin, isCaughtUp, members, logs, bytes, waiting, ClusterVersion.LOWEST, List.of());
     }
 
     /// The names of the members whose release or `--max-cluster-version` does not allow this version.

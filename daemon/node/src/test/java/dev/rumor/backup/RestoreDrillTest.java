@@ -166,7 +166,7 @@ class RestoreDrillTest extends BackupNodes {
                         .isEqualTo("restored-from-a-backup");
 
                 Message hello =
-                        new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.4.0");
+                        new Message.Hello("default", Message.PROTOCOL, new Origin("old", 1), 1, 1, true, 1, "0.7.0");
                 socket.getOutputStream().write(PeerCodec.encode(hello));
 
                 assertThat(input.readAllBytes()).asString().contains("'old' does not belong to it");

@@ -102,7 +102,7 @@ class ReusedAddressTest {
     @Test
     void aStrangerThatIgnoresTheExpectedMemberGetsNoDataAndCannotStopTheNode() throws IOException, MalformedException {
         Message nameInUse = new Message.Refusal(Message.Refusal.Reason.NAME_IN_USE, "the name is in use", "b1");
-        Message hello = new Message.Hello("default", Message.PROTOCOL, new Origin("b1", 1), 1, 1, true, 1, "0.3.0");
+        Message hello = new Message.Hello("default", Message.PROTOCOL, new Origin("b1", 1), 1, 1, true, 1, "0.7.0");
         try (ServerSocket server = new ServerSocket(stopped.address().port(), 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) TestTimeout.LIMIT.toMillis());
             for (Message answer : List.of(nameInUse, hello)) {

@@ -132,7 +132,7 @@ class ForgedStatementsTest extends GrantingNodes {
     private void connectMember(Rumor node) throws Exception {
         NodeSecurity member = credentials("member", new NodeSecurity.Secret(file("secret")));
         link = authenticate(openTls(node, member.tcpContext(false)), member);
-        Message hello = new Message.Hello("default", 2, new Origin("member", 9), 7, 5, true, 3, "0.5.0");
+        Message hello = new Message.Hello("default", 2, new Origin("member", 9), 7, 5, true, 3, "0.7.0");
         send(link, Framing.PEER_PREFACE.getBytes(US_ASCII), PeerCodec.encode(hello));
         receive(Announcement.class);
     }

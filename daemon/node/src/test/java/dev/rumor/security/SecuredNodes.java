@@ -230,6 +230,6 @@ abstract class SecuredNodes {
     }
 
     static byte[] hello(String cluster, String name) {
-        return PeerCodec.encode(new Message.Hello(cluster, 2, new Origin(name, 9), 7, 5, true, 3, "0.1.0"));
+        return PeerCodec.encode(new Message.Hello(cluster, 2, new Origin(name, 9), 7, 5, true, 3, "0.7.0"));
     }
 }

@@ -353,7 +353,7 @@ class HostileInputIT {
 
     /// All connections of a test belong to the same process.
     private Hello hello(String name, String cluster, int protocol) {
-        return new Hello(cluster, protocol, new Origin(name, 1), process, 1, false, 0, "a test");
+        return new Hello(cluster, protocol, new Origin(name, 1), process, 1, false, 0, "0.7.0");
     }
 
     private static Hello helloWithVersion(String software) {

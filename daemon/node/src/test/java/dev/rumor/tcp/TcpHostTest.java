@@ -43,7 +43,7 @@ class TcpHostTest extends LinkedHostContract {
     private static final byte[] PEER = "RUMP".getBytes(StandardCharsets.US_ASCII);
 
     private static final Message HELLO =
-            new Message.Hello("default", Message.PROTOCOL, new Origin("peer", 1), 1, 1, true, 0, "0.3.0");
+            new Message.Hello("default", Message.PROTOCOL, new Origin("peer", 1), 1, 1, true, 0, "0.7.0");
 
     /// Exceeds the limit for the frames of a handshake, as the member list of a few dozen members does.
     private static final Message LARGE = new Message.Entries(

@@ -146,7 +146,7 @@ public final class FuzzedNode {
         if (peerLink == NONE) {
             peerLink = connect();
             handle(new Event.Received(
-                    peerLink, new Message.Hello("rumor", 2, SampleMessages.ORIGIN, peerLink, 1, true, 0, "0.1.0")));
+                    peerLink, new Message.Hello("rumor", 2, SampleMessages.ORIGIN, peerLink, 1, true, 0, "0.7.0")));
         }
     }
 

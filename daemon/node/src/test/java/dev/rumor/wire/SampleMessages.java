@@ -36,7 +36,7 @@ public final class SampleMessages {
     public static final List<Message> ALL = List.of(
             new Message.DirectoryQuery("rumor", 2, ORIGIN),
             new Message.DirectoryStatus(LATE, true),
-            new Message.Hello("rumor", 2, ORIGIN, -3, MILLIS, true, 77, "0.1.0"),
+            new Message.Hello("rumor", 2, ORIGIN, -3, MILLIS, true, 77, "0.7.0"),
             new Message.Refusal(Message.Refusal.Reason.NAME_IN_USE, "web-1 is in use, déjà", "db"),
             new Message.Ping(7),
             new Message.Pong(8),

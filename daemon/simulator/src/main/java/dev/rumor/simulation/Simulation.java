@@ -12,7 +12,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.node.Node;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.InitialEntries;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.network.NetworkConditions;
@@ -37,7 +36,10 @@ import java.util.SplittableRandom;
 public final class Simulation {
 
     /// The release that the hosts run, unless another one is installed.
-    public static final String SOFTWARE = "0.7.0";
+    public static final String SOFTWARE = "0.8.0";
+
+    /// The release from which a cluster can be upgraded while it runs. The simulator runs the current code for it.
+    public static final String PREVIOUS_SOFTWARE = "0.7.0";
 
     /// The wall clock at the start of each simulation, in milliseconds since 1970.
     static final long START_MILLIS = 1_800_000_000_000L;
@@ -96,13 +98,8 @@ public final class Simulation {
     }
 
     private SimulatedDisk memberDisk(InitialEntries members, int host) {
-        SimulatedDisk disk = new SimulatedDisk(
+        return new SimulatedDisk(
                 options.keepsDiskHistory(), members.list().get(host).origin(), members);
-        if (!options.zones().isEmpty()) {
-            // At an older version, each node would remove the zone from its entry when it starts.
-            disk.prepare(new Effect.SaveClusterVersion(ClusterVersion.supportedBy(SOFTWARE)));
-        }
-        return disk;
     }
 
     private boolean hasInitialMembers() {
@@ -114,7 +111,7 @@ public final class Simulation {
         List<Entry> members = new ArrayList<>(names.size());
         for (String name : names) {
             String zone = options.zones().zoneOf(members.size());
-            Settings settings = settings(name, false, zone.isEmpty() ? INITIAL_SOFTWARE : SOFTWARE);
+            Settings settings = settings(name, false, INITIAL_SOFTWARE);
             Member member = new Member(
                     new Origin(name, random.nextInt(Origin.MAX_TAG)),
                     START_MILLIS,

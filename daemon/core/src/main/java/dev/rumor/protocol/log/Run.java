@@ -196,7 +196,7 @@ public final class Run {
         }
 
         public Draft(List<byte[]> records) {
-            this(records, ClusterVersion.V0_2);
+            this(records, ClusterVersion.LOWEST);
         }
 
         public int count() {

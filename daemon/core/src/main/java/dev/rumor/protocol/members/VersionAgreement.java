@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Decides which [ClusterVersion] this node uses. The version rises when all members allow it, and never falls.
 ///
-/// Release 0.2 counts a change of keys that it cannot decode as applied, and other nodes then read the missing key
-/// as a deletion. So it must never receive one, not even through other nodes. Two rules ensure this:
+/// A member must never receive a record or a message that its release cannot decode, not even through other nodes.
+/// Two rules ensure this:
 ///
 /// 1. A node saves a new version before anything that needs it.
 /// 2. On each link, a node states its version before it sends anything that needs it. The peer then uses this
@@ -31,7 +31,7 @@ public final class VersionAgreement {
     private final Settings settings;
     private final Membership membership;
     private final ClusterVersion allowed;
-    private ClusterVersion current = ClusterVersion.V0_2;
+    private ClusterVersion current = ClusterVersion.LOWEST;
 
     /// Whether the member list is that of the cluster to which this node belongs. Two new nodes can meet each other
     /// before they reach the older cluster of their seeds.
@@ -52,10 +52,10 @@ public final class VersionAgreement {
 
     /// Call this after the member list was loaded.
     public void start(ClusterVersion saved) {
-        current = saved;
+        current = saved.max(ClusterVersion.LOWEST);
         boolean wasInOlderCluster =
                 !membership.others().isEmpty() && !membersBefore(allowed).isEmpty();
-        knowsCluster = !settings.hasSeeds() || wasInOlderCluster || !saved.isBefore(allowed);
+        knowsCluster = !settings.hasSeeds() || wasInOlderCluster || !current.isBefore(allowed);
         if (allowed.isBefore(current)) {
             context.warn("the cluster version is already " + current + " and never falls; remove"
                     + " --max-cluster-version " + allowed);
@@ -124,7 +124,7 @@ public final class VersionAgreement {
                 .toList();
     }
 
-    /// Returns why a client cannot use a feature of this version, or an empty string.
+    /// Returns why the version cannot rise to this one for a request, or an empty string.
     public String findProblemOfRequest(ClusterVersion needed) {
         List<String> older = membersBefore(needed);
         return older.isEmpty() && !allowed.isBefore(needed)
@@ -141,10 +141,27 @@ public final class VersionAgreement {
     // --- peers
 
     /// Returns why this peer cannot use the version of this node, or an empty string.
+    ///
+    /// A peer that states a lower version follows this node if its software allows it. A hold has no effect on a
+    /// peer whose version has already risen above it.
     public String findProblemOfOlderPeer(Hello peer) {
-        return peer.clusterVersion().isBefore(current)
-                ? findProblem(peer.origin().name(), peer.software(), current, settings.name())
-                : "";
+        String name = peer.origin().name();
+        ClusterVersion release = ClusterVersion.supportedBy(peer.software());
+        if (release.isBefore(ClusterVersion.LOWEST)) {
+            return "'" + name + "' runs Rumor " + release + tooOld() + "upgrade '" + name + "'";
+        }
+        if (!peer.clusterVersion().isBefore(current)) {
+            return "";
+        }
+        ClusterVersion limit = ClusterVersion.allowedBy(peer.software());
+        return limit.isBefore(ClusterVersion.LOWEST)
+                ? "'" + name + "' has --max-cluster-version " + limit + tooOld() + "remove this setting"
+                : findProblem(name, peer.software(), current, settings.name());
+    }
+
+    private String tooOld() {
+        return ", but '" + settings.name() + "' runs Rumor " + ClusterVersion.supportedBy(settings.software())
+                + " and needs at least " + current + "; ";
     }
 
     private static String findProblem(String name, String software, ClusterVersion version, String newer) {

@@ -71,7 +71,7 @@ public sealed interface Message {
                     wasAccepted,
                     entries,
                     software,
-                    ClusterVersion.V0_2,
+                    ClusterVersion.LOWEST,
                     null);
         }
 

@@ -18,7 +18,7 @@ abstract class BothVersions {
     }
 
     static List<ClusterVersion> versions() {
-        return List.of(TestHost.NEWEST, ClusterVersion.V0_2);
+        return List.of(TestHost.NEWEST, ClusterVersion.LOWEST);
     }
 
     final Settings settings(String name) {

@@ -175,7 +175,7 @@ final class PeerDecoder {
 
     private static ClusterVersion clusterVersion(String text) throws MalformedException {
         try {
-            return text.isEmpty() ? ClusterVersion.V0_2 : ClusterVersion.parse(text);
+            return text.isEmpty() ? ClusterVersion.FIRST : ClusterVersion.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException(invalid.getMessage());
         }

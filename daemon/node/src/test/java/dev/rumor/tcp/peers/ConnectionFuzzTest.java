@@ -44,7 +44,7 @@ class ConnectionFuzzTest implements PeerHandler.Events {
     private static final int MAX_FRAMES = 12;
     private static final int[] LENGTHS = {0, 1, 4096, 4097, Framing.MAX_FRAME_BYTES, Integer.MAX_VALUE, -1};
     private static final byte[] HELLO =
-            PeerCodec.encode(new Message.Hello("rumor", 2, new Origin("web-1", 9), 7, 5, true, 3, "0.1.0"));
+            PeerCodec.encode(new Message.Hello("rumor", 2, new Origin("web-1", 9), 7, 5, true, 3, "0.7.0"));
 
     private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(false);
     private final ListAppender<ILoggingEvent> errors = new ListAppender<>();

@@ -55,7 +55,7 @@ public final class SimulatedDisk {
     private Origin origin;
 
     private Event.IdentityLoaded identity;
-    private ClusterVersion clusterVersion = ClusterVersion.V0_2;
+    private ClusterVersion clusterVersion = ClusterVersion.LOWEST;
     private long lastClock;
     private long bytes;
 

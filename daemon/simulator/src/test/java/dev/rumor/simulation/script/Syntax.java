@@ -23,7 +23,7 @@ final class Syntax {
         SHARE("0(\\.\\d+)?|1(\\.0)?", "0.25"),
         RATE("\\d{1,3}(\\.\\d+)?", "1.5"),
         DELAY("T|(uniform|exponential):T:T|pareto:T:[1-9]\\.\\d+".replace("T", DURATION), "1ms or uniform:0ms:5ms"),
-        RELEASE("current|0\\.\\d\\.\\d", "current or 0.3.0"),
+        RELEASE("current|previous", "current or previous"),
         KEY("k\\w+", "k1"),
         CHANGE("-k\\w+|k\\w+=\\w+(:while-up|:" + DURATION + ")?", "k1=v1, k1=v2:while-up, k1=v3:5s or -k1"),
         STAGED_KEY("[abc]", "a, b or c"),

@@ -124,9 +124,6 @@ final class ScenarioRun {
             if (keys != null) {
                 keys.useNewerFormat();
             }
-        } else if (has(Verb.WITHOUT_DETECTOR)) {
-            simulation.hosts().forEach(host -> host.install(Upgrades.RELEASE_0_3));
-            detectorChecker.includeOlderReleases();
         }
         this.statusRequests =
                 new StatusRequests(simulation, player, new SplittableRandom(Long.rotateLeft(scenario.seed(), 32)));

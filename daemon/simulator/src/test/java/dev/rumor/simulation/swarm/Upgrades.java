@@ -2,9 +2,7 @@ package dev.rumor.simulation.swarm;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.simulation.Release02;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
@@ -17,16 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// An operator who upgrades hosts from the releases 0.2 to 0.4 while faults occur. The operator also holds the
+/// An operator who upgrades hosts from the previous release while faults occur. The operator also holds the
 /// cluster version back, and returns to the old release, even if it is too late for this.
 ///
-/// A host of release 0.2 must never store a change of keys that it cannot decode. At the end, all hosts must have
-/// the new cluster version.
+/// A host must never use a version that its software does not allow. At the end, all hosts must have the new
+/// cluster version.
 final class Upgrades implements SimulationObserver {
 
     static final String CURRENT = Simulation.SOFTWARE;
-    static final String RELEASE_0_3 = "0.3.0";
-    private static final String RELEASE_0_4 = "0.4.0";
 
     /// Two idle members compare their lists after at most 16 s.
     private static final int MAX_SECONDS_TO_RISE = 60;
@@ -38,9 +34,6 @@ final class Upgrades implements SimulationObserver {
     /// One of this number of steps installs a release.
     private final int stepsPerChange;
 
-    /// The hosts with a lower number begin with release 0.2, and the others with 0.3 or 0.4, if they are old.
-    private final int oldestHosts;
-
     private int next;
 
     Upgrades(Simulation simulation, Player player, SplittableRandom random, int steps) {
@@ -48,16 +41,10 @@ final class Upgrades implements SimulationObserver {
         this.player = player;
         this.random = random;
         this.stepsPerChange = 1 + random.nextInt(1 + steps / simulation.hosts().size());
-        int hosts = simulation.hosts().size();
-        this.oldestHosts = switch ((int) (simulation.options().seed() % 3)) {
-            case 0 -> hosts;
-            case 1 -> 0;
-            default -> hosts / 2;
-        };
         int oldOfFour = 1 + random.nextInt(4);
         simulation
                 .hosts()
-                .forEach(host -> player.proposeIf(random.nextInt(4) < oldOfFour, Verb.INSTALL, host, oldRelease(host)));
+                .forEach(host -> player.proposeIf(random.nextInt(4) < oldOfFour, Verb.INSTALL, host, "previous"));
         player.script()
                 .all(Verb.INSTALL)
                 .forEach(action -> simulation.host(action.host(0)).install(software(action)));
@@ -65,17 +52,14 @@ final class Upgrades implements SimulationObserver {
     }
 
     private static String software(Action action) {
-        String release = action.word(1).replace("current", CURRENT);
+        String release = release(action.word(1));
         return action.option("held-at")
-                .map(held -> ClusterVersion.supportedBy(held.replace("current", CURRENT))
-                        .asLimitOf(release))
+                .map(held -> ClusterVersion.supportedBy(release(held)).asLimitOf(release))
                 .orElse(release);
     }
 
-    private String oldRelease(SimulatedHost host) {
-        return host.number() < oldestHosts
-                ? Release02.SOFTWARE
-                : simulation.options().seed() % 6 == 1 ? RELEASE_0_4 : RELEASE_0_3;
+    private static String release(String word) {
+        return word.replace("current", CURRENT).replace("previous", Simulation.PREVIOUS_SOFTWARE);
     }
 
     void step() {
@@ -85,8 +69,8 @@ final class Upgrades implements SimulationObserver {
             player.perform(
                     Verb.UPGRADE,
                     host,
-                    choice == 0 ? oldRelease(host) : "current",
-                    Values.option("held-at", choice == 1 ? oldRelease(host) : null));
+                    choice == 0 ? "previous" : "current",
+                    Values.option("held-at", choice == 1 ? "previous" : null));
         }
     }
 
@@ -106,13 +90,7 @@ final class Upgrades implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Append(Run run) && !canDecodeInRelease02(run)) {
-                Violation.unless(
-                        ClusterVersion.V0_2.isBefore(host.status().clusterVersion()),
-                        "%s has the cluster version 0.2, but stores the newer records %s",
-                        host,
-                        run);
-            } else if (effect instanceof Effect.SaveClusterVersion(ClusterVersion version)) {
+            if (effect instanceof Effect.SaveClusterVersion(ClusterVersion version)) {
                 String software = host.settings().software();
                 Violation.unless(
                         !ClusterVersion.allowedBy(software).isBefore(version)
@@ -123,16 +101,6 @@ final class Upgrades implements SimulationObserver {
                         version);
             }
         }
-    }
-
-    private boolean canDecodeInRelease02(Run run) {
-        for (int k = 0; k < run.count(); k++) {
-            byte[] content = simulation.encoder().content(run, k);
-            if (content != null && !Release02.canDecode(content)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     void finish() {
