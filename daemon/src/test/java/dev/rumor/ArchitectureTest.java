@@ -152,7 +152,7 @@ class ArchitectureTest {
         cli.state cli.files cli.watch jobs cli.deploy
         host    | records feature
         keys    | history schema watch replica
-        storage | log keys legacy
+        storage | log keys migration
         """)
     void aSubpackageUsesOnlyThoseBeforeIt(String parent, String order) {
         List<String> packages = Stream.of(order.split(" "))

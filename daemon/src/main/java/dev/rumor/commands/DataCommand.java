@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "data",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Downgrade or repair the data directory of a stopped node.%n")
+        description = "Repair the data directory of a stopped node.%n")
 @NullMarked
 final class DataCommand implements Runnable {
 
@@ -42,7 +42,6 @@ final class DataCommand implements Runnable {
     static CommandLine commandLine(Stdio stdio, Map<String, String> environment) {
         CommandLine data = new CommandLine(new DataCommand());
         for (Action each : List.of(
-                new Downgrade(stdio, environment),
                 new AcceptLoss(stdio, environment),
                 new NewIdentity(stdio, environment),
                 new TakeOver(stdio, environment))) {
@@ -53,8 +52,7 @@ final class DataCommand implements Runnable {
 
     @Override
     public void run() {
-        throw SettingOptions.usageError(
-                spec, "a command is missing: downgrade, accept-loss, new-identity or take-over");
+        throw SettingOptions.usageError(spec, "a command is missing: accept-loss, new-identity or take-over");
     }
 
     /// Opens the directory, and reports errors.
@@ -112,37 +110,6 @@ final class DataCommand implements Runnable {
             stdio.out().println(json ? result : TerminalText.escape(text));
             stdio.out().flush();
             return ExitCode.DONE;
-        }
-    }
-
-    @Command(
-            name = "downgrade",
-            sortOptions = false,
-            description = {
-                "Let release 0.3 or 0.2 open a data directory after a crash.",
-                "",
-                "A clean stop does this by itself, and later releases do not need it. The command refuses "
-                        + "(exit code 1) from the cluster version 0.7.",
-                "",
-                FINDS_DIRECTORY,
-                "",
-                "With --json, prints an object with the keys node, data_dir, changed and release (the oldest one that "
-                        + "can open the directory).",
-                ""
-            })
-    private static final class Downgrade extends Action {
-
-        Downgrade(Stdio stdio, Map<String, String> environment) {
-            super(stdio, environment);
-        }
-
-        @Override
-        ExitCode run(StoppedNode node) throws IOException {
-            boolean changes = node.hasStore();
-            String release = node.downgrade();
-            return print(
-                    result(node, changes).put("release", release),
-                    "release " + release + (changes ? " can now open " : " can already open ") + node.path());
         }
     }
 

@@ -148,7 +148,7 @@ class BackupCommandsTest {
 
     @Test
     void aLoneNodeThatIsHeldAtTheLastReleaseGetsTheMessage() throws IOException {
-        node = nodes.start("held", Map.of("max-cluster-version", "0.5")).ready().join();
+        node = nodes.start("held", Map.of("max-cluster-version", "0.7")).ready().join();
         run(0, "set a/old 1");
         run(0, "backup FILE");
         run(0, "set a/old 2");
@@ -157,8 +157,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void pruningMostKeysNeedsForceAndAnOldClusterGetsNoMessage() throws IOException {
-        node = nodes.start("held", Map.of("max-cluster-version", "0.2")).ready().join();
+    void pruningMostKeysNeedsForce() throws IOException {
         run(0, "set a/old 1");
         run(0, "backup FILE");
         run(0, "set a/1 1");

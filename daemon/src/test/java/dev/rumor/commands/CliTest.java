@@ -65,7 +65,6 @@ class CliTest {
                 "cluster -h",
                 "maelstrom --help",
                 "version --help",
-                "data downgrade --help",
                 "data accept-loss --help",
                 "data new-identity --help",
                 "data take-over --help",
@@ -245,7 +244,7 @@ class CliTest {
     void aDataDirectoryWithANewerFormatIsRefused() throws IOException {
         write("node", "format=99\nname=n1\n");
         assertDirectoryRefused(
-                "was written by a newer version of Rumor: it has format 99, and this version supports up to 7");
+                "was written by a newer version of Rumor: it has format 99, and this version supports up to 8");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;
+import dev.rumor.storage.log.SampleData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `DowngradeIT` checks that the earlier releases open the result of `rumor data downgrade`.
 class DataCommandTest {
 
     private record Result(int code, String output, String errors) {}
@@ -57,7 +57,7 @@ class DataCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"downgrade", "accept-loss", "take-over"})
+    @ValueSource(strings = {"accept-loss", "take-over"})
     void needsTheDirectoryOfAStoppedNode(String command) throws IOException {
         assertFails(run(command), "does not exist");
         assertFails(run(command, "--data-dir", state.toString()), "is not a data directory");
@@ -70,39 +70,13 @@ class DataCommandTest {
         assertThat(run(command).code).isEqualTo(2);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6})
-    void downgradeAcceptsTheClusterVersionOfAnEarlierRelease(int format) throws IOException {
-        String version = "0." + format;
-        try (Rumor node = start()) {
-            nodes.start("held", Map.of("seeds", TestNodes.address(node), "max-cluster-version", version));
-            await().until(() -> node.versions().cluster().equals(version));
-            set(node, "a");
-        }
-
-        assertThat(run("downgrade"))
-                .isEqualTo(new Result(0, "release " + version + " can now open " + data + "\n", ""));
-        assertThat(data.resolve("node")).content().contains("format=" + format);
-    }
-
     @Test
-    void downgradeConvertsTheDirectoryOfACrashedNodeOnce() throws IOException {
-        Rumor node = start();
-        set(node, "a");
-        node.close();
-        Path file = data.resolve("node");
-        Files.writeString(file, Files.readString(file).replace("format=1", "format=4"));
-        Files.delete(data.resolve("state"));
+    void acceptLossLeavesTheFilesOfAnEarlierReleaseToTheMigration() throws Exception {
+        Path old = SampleData.unpack("format-3", state).resolve("n1");
 
-        assertThat(run("downgrade")).isEqualTo(new Result(0, "release 0.2 can now open " + data + "\n", ""));
-        assertThat(file).content().contains("format=1");
-        assertThat(run("downgrade", "--json").output)
-                .isEqualTo("{\"node\":\"n1\",\"data_dir\":\"" + data + "\",\"changed\":false,\"release\":\"0.2\"}\n");
-        assertThat(run("accept-loss").output).contains("nothing was changed");
-
-        Files.delete(data.resolve("keys.db"));
-        assertThat(data.resolve("state")).content(ISO_8859_1).contains("value of a");
-        assertThat(keys(start())).containsExactly("a");
+        assertThat(run("accept-loss", "--yes", "--data-dir", old.toString()))
+                .isEqualTo(new Result(0, "n1 has the files of an earlier release; nothing was changed\n", ""));
+        assertThat(old.resolve("keys.db")).doesNotExist();
     }
 
     @Test
@@ -124,16 +98,15 @@ class DataCommandTest {
     }
 
     @Test
-    void anIntactStoreOfThisReleaseIsNeitherDowngradedNorChanged() throws IOException {
+    void anIntactStoreIsNotChanged() throws IOException {
         writeKeysAndTrimTheLog();
         byte[] store = Files.readAllBytes(data.resolve("keys.db"));
 
-        assertFails(run("downgrade"), "the cluster version is 0.7");
         assertThat(run("accept-loss", "--yes"))
                 .isEqualTo(new Result(0, "n1 has lost no keys; nothing was changed\n", ""));
 
         assertThat(data.resolve("keys.db")).hasBinaryContent(store);
-        assertThat(data.resolve("node")).content().contains("format=7");
+        assertThat(data.resolve("node")).content().contains("format=8");
         assertThat(data.resolve("state")).doesNotExist();
     }
 
@@ -180,12 +153,12 @@ class DataCommandTest {
         assertThat(keys(node)).containsExactly("d");
     }
 
-    /// Leaves a lone node of version 0.7 whose store has the only copy of three keys.
+    /// Leaves a lone node whose store has the only copy of three keys.
     private void writeKeysAndTrimTheLog() throws IOException {
         try (Rumor node = start();
                 RumorClient client = connect(node)) {
             try (Rumor other = nodes.start("n2", node)) {
-                await().until(() -> node.versions().cluster().equals("0.7") && TestNodes.seesCompleteCluster(other, 2));
+                await().until(() -> node.versions().cluster().equals("0.8") && TestNodes.seesCompleteCluster(other, 2));
             }
             Stream.of("a", "b", "c", "deleted").forEach(key -> set(node, key));
             client.delete("deleted");

@@ -234,11 +234,10 @@ class DeletedKeysTest {
     }
 
     @Test
-    void aDowngradeAndAnAcceptedLossKeepTheIntactDeletions() throws IOException {
+    void aRestartAndAnAcceptedLossKeepTheIntactDeletions() throws IOException {
         Deletions deletions = deletionsOf(100);
         store(deletions);
         start("deleter").close();
-        run("data", "downgrade", "--data-dir", directory.resolve("deleter"));
         start("deleter").close();
         assertThat(stored("deleter").differencesFrom(deletions)).isEmpty();
         assertThat(stored("deleter").horizon()).isEqualTo(Horizon.NONE);

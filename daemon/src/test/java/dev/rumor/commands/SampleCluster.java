@@ -80,7 +80,7 @@ abstract class SampleCluster {
     void assertSameKeysServicesAndRollouts() throws IOException {
         await().until(() -> nodes.all().stream()
                 .allMatch(node -> TestNodes.seesCompleteCluster(node, 3)
-                        && node.versions().cluster().equals("0.7")));
+                        && node.versions().cluster().equals("0.8")));
         for (Rumor node : nodes.all()) {
             await().untilAsserted(() -> assertSameFields(print(node, "export"), notExpired(expected("export.jsonl"))));
             await().untilAsserted(() -> assertSameFields(

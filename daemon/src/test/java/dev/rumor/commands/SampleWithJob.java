@@ -64,15 +64,15 @@ abstract class SampleWithJob extends SampleCluster {
     }
 
     @Test
-    void aNewNodeThatIsHeldAtTheVersionOfTheSampleImportsTheExportAndGrantsAccess() throws IOException {
+    void aNewNodeThatIsHeldAtTheLastReleaseImportsTheExportAndGrantsAccess() throws IOException {
         useCredentials(sample);
-        settings.putAll(Map.of("ephemeral", "true", "max-cluster-version", "0." + format));
+        settings.putAll(Map.of("ephemeral", "true", "max-cluster-version", "0.7"));
         Rumor node = nodes.start("held", settings).ready().join();
 
         print(node, "access", "grant", "new", "--allow=metrics", "--json");
         print(node, "import", "--json", sample.resolve("expected/export.jsonl").toString());
 
-        assertThat(node.versions().cluster()).isEqualTo("0.5");
+        assertThat(node.versions().cluster()).isEqualTo("0.7");
         assertThat(values(print(node, "export"))).isEqualTo(values(notExpired(expected("export.jsonl"))));
     }
 

@@ -98,9 +98,7 @@ final class RestoredDirectory {
         try (RowStore rows = new SqliteRowStore(directory.path())) {
             RestoredStore store = new RestoredStore(rows, System.currentTimeMillis());
             BackupSummary summary = file.read(store);
-            DirectoryFormat format = new DirectoryFormat(directory.disk());
-            format.load(store.neededVersion());
-            format.switchToStore();
+            new DirectoryFormat(directory.disk()).complete();
             // The clock of a spare host can be behind.
             long millis = Math.max(System.currentTimeMillis(), summary.time().toEpochMilli() + 1);
             new RestoreMark(millis, null, 0).write(directory.path());

@@ -13,14 +13,12 @@ import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.deletions.StoredDeletions;
 import dev.rumor.state.entry.Attributes;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
-import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.HistoryBatch;
@@ -74,18 +72,12 @@ final class RestoredStore implements BackupFile.Visitor {
 
     private MapProgress applied = StoredMap.Head.EMPTY.progress();
     private HistoryBatch batch = new HistoryBatch(UNLIMITED.values());
-    private ClusterVersion needed = ClusterVersion.V0_2;
 
     RestoredStore(RowStore rows, long nowMillis) {
         this.rows = rows;
         this.entries = new StoredMap(rows);
         this.history = new StoredHistory(rows, UNLIMITED);
         this.nowMillis = nowMillis;
-    }
-
-    /// The oldest cluster version that can express the content.
-    ClusterVersion neededVersion() {
-        return needed;
     }
 
     EndedEntries ended() {
@@ -102,7 +94,6 @@ final class RestoredStore implements BackupFile.Visitor {
 
     @Override
     public void statement(AccessStatement statement) {
-        needed = needed.max(ClusterVersion.V0_5);
         ended.statement(statement);
     }
 
@@ -120,7 +111,7 @@ final class RestoredStore implements BackupFile.Visitor {
         if (EndedEntries.isEndOfRollout(entry.key())) {
             ends.put(entry.key(), entry);
         } else {
-            add(entry.lifetime().isWhileUp() ? entry.toTombstone() : entry);
+            entries.add(entry.lifetime().isWhileUp() ? entry.toTombstone() : entry);
         }
     }
 
@@ -128,14 +119,6 @@ final class RestoredStore implements BackupFile.Visitor {
         return new WriteVersion(
                 Math.max(one.timestamp(), other.timestamp()),
                 one.id().compareTo(other.id()) > 0 ? one.id() : other.id());
-    }
-
-    private void add(KeyEntry entry) {
-        needed = needed.max(Format.neededFor(entry.key(), entry.attributes()).clusterVersion);
-        if (SystemKeys.needsVersion04(entry.key())) {
-            needed = needed.max(ClusterVersion.V0_4);
-        }
-        entries.add(entry);
     }
 
     @Override
@@ -163,10 +146,7 @@ final class RestoredStore implements BackupFile.Visitor {
             positions.giveUp(origin, write.id().number());
         });
         abortOpenRollouts();
-        ends.values().forEach(this::add);
-        if (positions.hasLostRecords() || !applied.forgotten().isEmpty()) {
-            needed = needed.max(Format.TAGGED.clusterVersion);
-        }
+        ends.values().forEach(entries::add);
         new StoredDeletions(rows)
                 .write(Deletions.NONE.replacing(buckets), buckets.keySet(), applied.removedTimestamp());
         entries.finish(head());
@@ -200,7 +180,7 @@ final class RestoredStore implements BackupFile.Visitor {
 
     /// Only a stored map can encode its head.
     private StoredMap.Head head() {
-        positions.setClusterVersion(needed);
+        positions.setClusterVersion(ClusterVersion.V0_7);
         StoredMap withoutEntries = new StoredMap(new MemoryRowStore());
         withoutEntries.write(positions.snapshot(), UnsavedKeys.all(), applied);
         return withoutEntries.read(any -> {}).orElseThrow();

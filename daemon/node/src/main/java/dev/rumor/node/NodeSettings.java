@@ -289,8 +289,8 @@ public final class NodeSettings {
     public static final Setting<ClusterVersion> MAX_CLUSTER_VERSION = GOSSIP.add(Setting.of(
                     "max-cluster-version",
                     "VERSION",
-                    "0.2 or higher",
-                    ClusterVersion::parse,
+                    ClusterVersion.V0_7 + " or higher",
+                    NodeSettings::parseVersionLimit,
                     "Keep the cluster version from rising above this one, so that you can still return to that"
                             + " release after an upgrade.")
             .withComputedDefault("the version of this release"));
@@ -298,6 +298,18 @@ public final class NodeSettings {
     public static final List<Setting<?>> ALL = SettingGroup.join(List.of(NETWORK, RECORDS, KEYS, GOSSIP));
 
     private NodeSettings() {}
+
+    /// A node must not start with a lower limit, because its migration would end the way back that the limit keeps.
+    private static ClusterVersion parseVersionLimit(String text) {
+        ClusterVersion limit = ClusterVersion.parse(text);
+        ClusterVersion lowest = ClusterVersion.V0_7;
+        if (limit.isBefore(lowest)) {
+            throw new IllegalArgumentException("this release needs the cluster version " + lowest + " or higher, not "
+                    + limit + "; remove the setting. To upgrade one host at a time, first run release " + lowest
+                    + " without it on all members");
+        }
+        return limit;
+    }
 
     private static Setting<Path> file(String name, String description) {
         return Setting.of(name, "FILE", "", text -> parsePath(text, "a file"), description);

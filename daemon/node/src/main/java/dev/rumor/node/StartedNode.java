@@ -14,12 +14,11 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.legacy.Format1Migration;
-import dev.rumor.storage.legacy.KeyMigration;
 import dev.rumor.storage.log.DiskStore;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.StoreOptions;
+import dev.rumor.storage.migration.DirectoryMigration;
 import dev.rumor.tcp.TcpHost;
 import dev.rumor.tcp.peers.NodeSignatures;
 import java.io.IOException;
@@ -112,8 +111,7 @@ final class StartedNode {
             StateDirectory.warnOfOtherNames(config.dataDir().get(), LoggerFactory.getLogger("rumor." + config.name()));
         }
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
-        StoreOptions options =
-                StoreOptions.of(directory, () -> close(directory), config.get(NodeSettings.RETAIN_BYTES));
+        StoreOptions options = StoreOptions.of(directory, directory, config.get(NodeSettings.RETAIN_BYTES));
         try {
             Config named =
                     config.with(NodeSettings.NAME, NodeFiles.nodeName(directory.path(), directory.name(), config));
@@ -121,27 +119,16 @@ final class StartedNode {
                 // Otherwise, commands on this host would first try to connect with TLS.
                 Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
             }
-            Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
             SqliteLibrary.load(directory.path());
-            new KeyMigration(directory).upgrade(config.keys().history().limits(), config.mustJoin());
+            DirectoryMigration.run(
+                    directory.path(), options, config.keys().history().limits(), config.mustJoin());
             BiFunction<Consumer<Event>, Executor, Store> store =
                     (post, loop) -> new DiskStore(options, post, loop, observer);
             return new StartedNode(named, startHost(named, store, observer, adjust), observer);
         } catch (IOException | RuntimeException failed) {
-            close(directory);
-            throw failed;
-        }
-    }
-
-    /// Until the cluster version has risen, the previous release must be able to open the directory.
-    private static void close(DataDirectory directory) {
-        try (directory) {
-            if (directory.isOpen()) {
-                new KeyMigration(directory).downgrade();
+            try (directory) {
+                throw failed;
             }
-        } catch (IOException failed) {
-            LoggerFactory.getLogger("rumor." + directory.name())
-                    .warn("{}; before a downgrade, run 'rumor data downgrade'", failed.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.node;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
@@ -11,11 +10,10 @@ import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.IdentityFile;
 import dev.rumor.storage.NewIdentity;
 import dev.rumor.storage.keys.SqliteRowStore;
-import dev.rumor.storage.legacy.KeyMigration;
+import dev.rumor.storage.migration.DirectoryMigration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,19 +70,7 @@ public final class StoppedNode implements AutoCloseable {
 
     /// Whether the keys are in the store, and not in the files of an earlier release.
     public boolean hasStore() throws IOException {
-        return new DirectoryFormat(directory.disk()).hasStore();
-    }
-
-    /// Writes the files of the earlier release, unless the directory has them already.
-    ///
-    /// @return the oldest release that opens the directory now
-    public String downgrade() throws IOException {
-        ClusterVersion version = new KeyMigration(directory).downgrade();
-        if (!version.isBefore(ClusterVersion.supportedBy(Version.TEXT))) {
-            throw new IOException("cannot downgrade " + path() + ": the cluster version is " + version
-                    + ", so no earlier release can use its data");
-        }
-        return version.toString();
+        return DirectoryMigration.hasStore(directory.disk());
     }
 
     /// Makes this the empty directory of a node with another name, and returns the place of its former files.

@@ -36,9 +36,6 @@ public final class DataDirectory implements AutoCloseable {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY_DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    /// The format of a new directory, see [DirectoryFormat].
-    private static final int FORMAT = 1;
-
     static final String NODE_FILE = "node";
     private static final String TEMPORARY_NODE_FILE = "node.new";
     private static final String LOCK_FILE = "lock";
@@ -238,7 +235,8 @@ public final class DataDirectory implements AutoCloseable {
         Disk.of(path)
                 .replace(
                         NODE_FILE,
-                        text("# A data directory of rumor.\nformat=" + FORMAT + "\nname=" + name + "\n")
+                        text("# A data directory of rumor.\nformat=" + DirectoryFormat.WITHOUT_STORE + "\nname=" + name
+                                        + "\n")
                                 .array());
     }
 

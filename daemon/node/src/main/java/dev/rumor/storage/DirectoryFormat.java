@@ -1,53 +1,55 @@
 package dev.rumor.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.rumor.protocol.version.ClusterVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Keeps the format and the cluster version in the file `node`. Every release refuses a directory with a higher
-/// format than its own.
+/// Keeps the cluster version in the file `node`. The version 0.N has the format N, and every release refuses a
+/// directory with a higher format than its own.
 ///
-/// The line `cluster-version=` counts only in a directory with the store of format 4. Otherwise, the cluster version
-/// 0.N has the format N, and the version 0.2 has the format 1, which releases 0.1 and 0.2 both write.
-///
-/// A change overwrites one digit. It is therefore atomic, and needs no free space.
+/// The line `cluster-version=` repeats the version. It also marks a finished migration of the keys, so it must exist.
 @NullMarked
 public final class DirectoryFormat {
 
     /// The highest format that this release can open.
     static final int NEWEST = 8;
 
-    /// The first format with the store of the keys.
-    private static final int STORE = 4;
+    /// The format of a new directory until its first start has created the store of the keys. With a higher one, a
+    /// missing store would count as lost keys.
+    static final int WITHOUT_STORE = 1;
 
-    private static final Pattern FORMAT = Pattern.compile("(?m)^\\s*format[\\s=:]+(\\d)");
-    private static final Pattern VERSION = Pattern.compile("(?m)^cluster-version=0\\.(\\d)");
+    private static final Pattern FORMAT = Pattern.compile("(?m)^(\\s*format[\\s=:]+)(\\d+)");
+    private static final Pattern VERSION = Pattern.compile("(?m)^cluster-version=0\\.\\d+");
 
     private final Disk disk;
-    private volatile ClusterVersion required = ClusterVersion.V0_2;
-    private volatile ClusterVersion saved = ClusterVersion.V0_2;
+    private volatile ClusterVersion required = ClusterVersion.V0_7;
+    private volatile ClusterVersion saved = ClusterVersion.V0_7;
 
     public DirectoryFormat(Disk disk) {
         this.disk = disk;
     }
 
-    /// Returns the saved version, after raising it to the one that the stored records need.
-    public ClusterVersion load(ClusterVersion needed) throws IOException {
+    /// Returns the saved version, or the lowest one of this release if that is higher.
+    public ClusterVersion load() throws IOException {
         if (hasNodeFile()) {
-            saved = saved.max(new ClusterVersion(0, digit(versionLine())));
+            saved = saved.max(new ClusterVersion(0, number()));
         }
-        require(needed);
-        save();
         return saved;
     }
 
     /// A store can also use a [Disk] that is not a [DataDirectory].
     private boolean hasNodeFile() throws IOException {
         return disk.fileNames().contains(DataDirectory.NODE_FILE);
+    }
+
+    /// Gives a new, restored or migrated directory a format of this release. Call it only when the store has all keys.
+    public void complete() throws IOException {
+        write(load());
     }
 
     /// Does not wait for the disk.
@@ -62,81 +64,50 @@ public final class DirectoryFormat {
     public void save() throws IOException {
         ClusterVersion version = required;
         if (saved.isBefore(version)) {
-            write(version);
+            raise(version);
         }
     }
 
-    private synchronized void write(ClusterVersion version) throws IOException {
+    private synchronized void raise(ClusterVersion version) throws IOException {
         if (saved.isBefore(version) && hasNodeFile()) {
-            // The format comes first, because release 0.4 refuses a directory only for its format.
-            if (version.minor() > STORE || versionLine() == FORMAT) {
-                setDigit(FORMAT, version.minor());
-            }
-            if (hasVersionLine()) {
-                setDigit(VERSION, version.minor());
-            }
+            write(version);
         }
         saved = saved.max(version);
     }
 
-    // --- the store of the keys
-
-    /// Whether the store has the keys, and not the files of earlier releases.
-    public boolean hasStore() throws IOException {
-        boolean hasOldFiles = disk.fileNames().stream().anyMatch(name -> name.equals("state") || name.equals("notes"));
-        return digit(FORMAT) >= STORE && (hasVersionLine() || !hasOldFiles);
-    }
-
-    private boolean hasVersionLine() throws IOException {
-        return VERSION.matcher(text()).find();
-    }
-
-    /// From now on, releases without the store refuse the directory.
-    public void switchToStore() throws IOException {
-        int minor = load(ClusterVersion.V0_2).minor();
-        if (hasVersionLine()) {
-            setDigit(VERSION, minor);
-        } else {
-            byte[] longer = (text().stripTrailing() + "\ncluster-version=0." + minor + "\n")
-                    .getBytes(StandardCharsets.ISO_8859_1);
-            disk.replace(DataDirectory.NODE_FILE, longer);
+    /// Usually only digits change. They are overwritten, which needs no free space. A longer text replaces the file.
+    void write(ClusterVersion version) throws IOException {
+        String before = text();
+        String formatted = FORMAT.matcher(before).replaceFirst("$1" + version.minor());
+        Matcher line = VERSION.matcher(formatted);
+        String after = line.find()
+                ? line.replaceFirst("cluster-version=" + version)
+                : formatted.stripTrailing() + "\ncluster-version=" + version + "\n";
+        if (after.length() != before.length()) {
+            disk.replace(DataDirectory.NODE_FILE, after.getBytes(ISO_8859_1));
+            return;
         }
-        setDigit(FORMAT, Math.max(STORE, minor));
+        try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
+            file.write(ByteBuffer.wrap(after.getBytes(ISO_8859_1)), 0);
+            file.sync();
+        }
     }
 
-    /// From now on, the release of the cluster version opens the directory.
-    public void switchToOldFiles() throws IOException {
-        setDigit(FORMAT, digit(VERSION) == ClusterVersion.V0_2.minor() ? 1 : digit(VERSION));
-    }
-
-    // --- digits
-
-    private Pattern versionLine() throws IOException {
-        return digit(FORMAT) == STORE && hasVersionLine() ? VERSION : FORMAT;
-    }
-
-    /// In this encoding, the index of a character is its position in the file.
-    private String text() throws IOException {
-        return new String(disk.read(DataDirectory.NODE_FILE), StandardCharsets.ISO_8859_1);
-    }
-
-    private Matcher find(Pattern pattern) throws IOException {
-        Matcher line = pattern.matcher(text());
+    /// The format in the file. Before a migration, it can be that of any earlier release.
+    public int number() throws IOException {
+        Matcher line = FORMAT.matcher(text());
         if (!line.find()) {
             throw new IOException("the file '" + DataDirectory.NODE_FILE + "' has no line 'format='");
         }
-        return line;
+        return Integer.parseInt(line.group(2));
     }
 
-    private int digit(Pattern line) throws IOException {
-        return Integer.parseInt(find(line).group(1));
+    public boolean hasVersionLine() throws IOException {
+        return VERSION.matcher(text()).find();
     }
 
-    private void setDigit(Pattern line, int digit) throws IOException {
-        int position = find(line).start(1);
-        try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
-            file.write(ByteBuffer.wrap(new byte[] {(byte) ('0' + digit)}), position);
-            file.sync();
-        }
+    /// This encoding keeps all other bytes of the file.
+    private String text() throws IOException {
+        return new String(disk.read(DataDirectory.NODE_FILE), ISO_8859_1);
     }
 }

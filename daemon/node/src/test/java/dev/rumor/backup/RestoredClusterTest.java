@@ -184,12 +184,12 @@ class RestoredClusterTest extends BackupNodes {
     }
 
     @Test
-    void plainKeysNeedNoNewClusterVersion() throws IOException {
+    void aRestoredNodeBeginsAtTheLowestClusterVersion() throws IOException {
         Rumor old = nodes.start("n1");
         set(old, "key", "1");
-        Rumor restored = startRestored(backup(old), "n1", "max-cluster-version", "0.2");
+        Rumor restored = startRestored(backup(old), "n1");
         assertThat(get(restored, "key")).isEqualTo("1");
-        assertThat(restored.versions().cluster()).isEqualTo("0.2");
+        assertThat(restored.versions().cluster()).isEqualTo("0.7");
     }
 
     @Test

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Versions;
-import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.protocol.Effect;
@@ -25,12 +23,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("promises")
 class ClusterVersionTest {
@@ -66,7 +65,7 @@ class ClusterVersionTest {
         CompletableFuture<Void> asked = new CompletableFuture<>();
         CompletableFuture<Versions> answer;
         try {
-            Rumor node = nodes.start("starting", Map.of("max-cluster-version", "0.2"), new NodeObserver() {
+            Rumor node = nodes.start("starting", Map.of("max-cluster-version", "0.7"), new NodeObserver() {
                 @Override
                 public void observe(Event event, List<Effect> effects) {
                     asked.join();
@@ -76,21 +75,17 @@ class ClusterVersionTest {
         } finally {
             asked.complete(null);
         }
-        assertThat(answer.join()).extracting(Versions::cluster).isEqualTo("0.2");
+        assertThat(answer.join()).extracting(Versions::cluster).isEqualTo("0.7");
     }
 
-    @Test
-    void aLoneNodeRaisesItsVersionWithTheFirstKeyThatRelease04CouldNotHold() throws IOException {
-        Rumor node = startOnDisk(Map.of("key-capacity", "32KiB"));
-        List<KeyChange> fitting = IntStream.range(100, 100 + (64 << 10) / 410)
-                .mapToObj(k -> KeyChange.set("k" + k, new byte[6]))
-                .toList();
-
-        node.write(fitting, Wait.local()).join();
-        assertThat(node.versions().cluster()).isEqualTo("0.2");
-
-        node.set("last", new byte[6]).join();
-        assertThat(node.versions().cluster()).isEqualTo("0.5");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2", "0.6"})
+    void aLimitBelowTheLowestVersionIsRefusedBeforeAnythingIsWritten(String limit) {
+        assertThatThrownBy(() -> startOnDisk(Map.of("max-cluster-version", limit)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(
+                        "max-cluster-version", "needs the cluster version 0.7 or higher, not " + limit, "remove");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
@@ -99,81 +94,85 @@ class ClusterVersionTest {
         NodeMetrics metrics = new NodeMetrics();
         metrics.bindTo(registry);
         Rumor other = nodes.start("other", Map.of("max-payload", "8MiB"), metrics);
-        Rumor held = startOnDisk(Map.of("seeds", TestNodes.address(other), "max-cluster-version", "0.2"));
+        Rumor held = startOnDisk(Map.of("seeds", TestNodes.address(other), "max-cluster-version", "0.7"));
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").equals(List.of("durable")));
         try (RumorClient client = RumorClient.connect(other.address(), TestTimeout.LIMIT)) {
-            assertThat(client.versions()).isEqualTo(new Versions(Version.TEXT, "0.2", List.of("durable")));
-            assertThatThrownBy(() -> client.set("large", new byte[8 << 20]))
-                    .hasMessageContaining("needs the cluster version 0.3, but it is 0.2: upgrade durable");
+            assertThat(client.versions()).isEqualTo(new Versions(Version.TEXT, "0.7", List.of("durable")));
         }
         held.close();
-        assertThat(nodeFile()).contains("format=1\n");
+        assertThat(nodeFile()).contains("format=7\n");
 
         Rumor released = startOnDisk(Map.of("seeds", TestNodes.address(other)));
-        await().until(() -> released.versions().cluster().equals("0.7"));
-        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.7")));
+        await().until(() -> released.versions().cluster().equals("0.8"));
+        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.8")));
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
         released.close();
-        assertThat(nodeFile()).contains("format=7\nname=durable\n");
+        assertThat(nodeFile()).contains("format=8\nname=durable\n");
     }
 
     @Test
-    void aClusterThatIsHeldAt03HasTheFeaturesAndTheFormatOfThatRelease() throws IOException {
+    void aClusterThatIsHeldKeepsItsVersionAndFormatWhenAMemberJoins() throws IOException {
         Rumor other = nodes.start("other");
         String seed = TestNodes.address(other);
-        Rumor held = startOnDisk(Map.of("seeds", seed, "max-cluster-version", "0.3", "tag", "zone=a"));
-        await().until(() -> other.versions().equals(new Versions(Version.TEXT, "0.3", List.of("durable"))));
+        Rumor held = startOnDisk(Map.of("seeds", seed, "max-cluster-version", "0.7", "tag", "zone=a"));
+        await().until(() -> other.versions().equals(new Versions(Version.TEXT, "0.7", List.of("durable"))));
         await().until(() ->
                 other.catalogMembers().stream().anyMatch(each -> each.tags().equals(Map.of("zone", "a"))));
         Rumor joined = nodes.start("joined", other);
         await().until(() -> TestNodes.seesCompleteCluster(joined, 3));
-        assertThat(joined.versions().cluster()).isEqualTo("0.3");
+        assertThat(joined.versions().cluster()).isEqualTo("0.7");
 
         held.close();
         await().until(() -> other.host().state().join().status().members().stream()
                 .anyMatch(each -> each.member().details().has(Details.STOPPED)));
-        assertThat(nodeFile()).contains("format=3\n");
+        assertThat(nodeFile()).contains("format=7\n");
 
         Rumor released = startOnDisk(Map.of("seeds", seed));
         await().until(() -> Stream.of(other, joined, released)
-                .allMatch(each -> each.versions().cluster().equals("0.7")));
+                .allMatch(each -> each.versions().cluster().equals("0.8")));
         released.close();
-        assertThat(nodeFile()).contains("format=7\n");
+        assertThat(nodeFile()).contains("format=8\n");
     }
 
     @Test
-    void aLoneNodeWithTheVersion03JoinsAClusterThatIsHeldThere() throws IOException {
+    void aLoneNodeJoinsAClusterThatIsHeld() throws IOException {
         Rumor lone = startOnDisk(Map.of());
         lone.set("large", new byte[8 << 20]).join();
         lone.close();
-        Rumor held = nodes.start("held", Map.of("max-cluster-version", "0.3", "max-payload", "8MiB"));
+        Rumor held = nodes.start("held", Map.of("max-cluster-version", "0.7", "max-payload", "8MiB"));
 
         Rumor joined = startOnDisk(Map.of("seeds", TestNodes.address(held)));
 
         await().until(() -> held.get("large").isPresent());
-        assertThat(joined.versions()).isEqualTo(new Versions(Version.TEXT, "0.3", List.of("held")));
+        assertThat(joined.versions()).isEqualTo(new Versions(Version.TEXT, "0.7", List.of("held")));
     }
 
     @Test
-    void aLoneNodeKeepsTheOldVersionUntilARequestNeedsTheNewOne() throws IOException {
+    void aLoneNodeKeepsTheLowestVersionWithAllFeatures() throws IOException {
         Rumor node = startOnDisk(Map.of());
-        node.set("small", new byte[1 << 20]).join();
-        assertThat(node.versions().cluster()).isEqualTo("0.2");
-        assertThat(nodeFile()).contains("cluster-version=0.2\n");
-        node.close();
-        assertThat(nodeFile()).contains("format=1\n");
-
-        node = startOnDisk(Map.of());
+        assertThat(nodeFile()).endsWith("format=7\nname=durable\ncluster-version=0.7\n");
         node.set("large", new byte[8 << 20]).join();
-        assertThat(nodeFile()).contains("cluster-version=0.3\n");
+        node.register(ServiceDefinition.of("large", 80).withTags(List.of("t".repeat(3_000))))
+                .join();
+        assertThat(node.versions().cluster()).isEqualTo("0.7");
         node.close();
-        assertThat(nodeFile()).contains("format=3\n");
 
-        Rumor restarted = startOnDisk(Map.of("max-cluster-version", "0.2"));
-        assertThat(restarted.versions().cluster()).isEqualTo("0.3");
-        assertThat(restarted.get("large")).isPresent();
+        assertThat(nodeFile()).endsWith("format=7\nname=durable\ncluster-version=0.7\n");
+        assertThat(directory.resolve("state")).doesNotExist();
+        assertThat(startOnDisk(Map.of()).get("large")).isPresent();
+    }
+
+    @Test
+    void aLimitDoesNotLowerTheSavedVersion() throws IOException {
+        try (Rumor node = startOnDisk(Map.of())) {
+            awaitVersion("0.8", node, nodes.start("other", node));
+        }
+
+        assertThat(startOnDisk(Map.of("max-cluster-version", "0.7")).versions().cluster())
+                .isEqualTo("0.8");
+        assertThat(nodeFile()).endsWith("format=8\nname=durable\ncluster-version=0.8\n");
     }
 
     @Test
@@ -183,7 +182,7 @@ class ClusterVersionTest {
             Rumor first = nodes.start("first", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
             Rumor second = nodes.start("second", first);
             await().until(() -> Stream.of(first, second)
-                    .allMatch(each -> each.versions().cluster().equals("0.7")));
+                    .allMatch(each -> each.versions().cluster().equals("0.8")));
         }
     }
 
@@ -201,30 +200,18 @@ class ClusterVersionTest {
     void aFoundedClusterIgnoresASilentSeedWithinItsLimitAndAfterRestarts() throws IOException {
         try (ServerSocket silent = silentSeed()) {
             String dead = "127.0.0.1:" + silent.getLocalPort();
-            Rumor first = startOnDisk(Map.of("seeds", dead, "first", "true", "max-cluster-version", "0.4"));
-            assertThat(first.versions().cluster()).isEqualTo("0.2");
+            Rumor first = startOnDisk(Map.of("seeds", dead, "first", "true", "max-cluster-version", "0.7"));
+            assertThat(first.versions().cluster()).isEqualTo("0.7");
             try (Rumor second = nodes.start("second", Map.of("seeds", dead + "," + first.address()))) {
-                awaitVersion("0.4", first, second);
+                awaitVersion("0.7", first, second);
                 assertThat(first.awaitedSeeds()).isEmpty();
             }
             first.close();
             // After the first restart, no saved entry shows that the cluster was held back.
             startOnDisk(Map.of("seeds", dead)).close();
             Rumor restarted = startOnDisk(Map.of("seeds", dead));
-            awaitVersion("0.7", restarted, nodes.start("third", Map.of("seeds", dead + "," + restarted.address())));
+            awaitVersion("0.8", restarted, nodes.start("third", Map.of("seeds", dead + "," + restarted.address())));
         }
-    }
-
-    @Test
-    void aLoneNodeRisesAgainForLargeTags() throws IOException {
-        Rumor lone = startOnDisk(Map.of());
-        lone.register(ServiceDefinition.of("small", 80)).join();
-        assertThat(lone.versions().cluster()).isEqualTo("0.3");
-
-        lone.register(ServiceDefinition.of("large", 80).withTags(List.of("t".repeat(3_000))))
-                .join();
-
-        assertThat(nodeFile()).contains("cluster-version=0.4\n");
     }
 
     @Test

@@ -159,12 +159,12 @@ class DataDirectoryTest {
     @Test
     void aNewerFormatIsRefused() throws IOException {
         DataDirectory.open(path, "web-1").close();
-        Files.writeString(path.resolve("node"), "format=8\nname=web-1\n");
+        Files.writeString(path.resolve("node"), "format=10\nname=web-1\n");
         assertThatThrownBy(() -> DataDirectory.open(path, "web-1"))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the data directory " + path
-                        + " was written by a newer version of Rumor: it has format 8, and this version "
-                        + "supports up to 7");
+                        + " was written by a newer version of Rumor: it has format 10, and this version "
+                        + "supports up to 8");
     }
 
     @Test

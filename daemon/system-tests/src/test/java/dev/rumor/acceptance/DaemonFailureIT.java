@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RumorException;
 import dev.rumor.deploy.ExternalTool;
+import dev.rumor.storage.Disk;
+import dev.rumor.storage.migration.OldStateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +94,7 @@ class DaemonFailureIT {
         Map<String, String> keys = new TreeMap<>();
         try (SmallDisk disk = new SmallDisk(directory)) {
             failCommits(disk, keys);
-            failMigrations(disk, keys);
+            failMigrations(disk);
         }
     }
 
@@ -119,22 +121,25 @@ class DaemonFailureIT {
         assertThat(disk.data().resolve("keys.db")).content(ISO_8859_1).contains(keys.values());
     }
 
-    /// The lone node has the cluster version 0.2. Without its store, its directory is one of that release.
-    private static void failMigrations(SmallDisk disk, Map<String, String> keys) throws IOException {
-        Files.delete(disk.data().resolve("keys.db"));
-        Files.deleteIfExists(disk.data().resolve("keys.db-journal"));
+    /// Replaces the directory with one of release 0.3.
+    private static void failMigrations(SmallDisk disk) throws IOException {
+        for (String name : Disk.of(disk.data()).fileNames()) {
+            Files.deleteIfExists(disk.data().resolve(name));
+        }
+        Files.writeString(disk.data().resolve("node"), "format=3\nname=old\n");
+        OldStateFile.write(disk.data(), 2_000, 900);
         byte[] state = Files.readAllBytes(disk.data().resolve("state"));
         for (long free : List.of(0L, 16L << 10, 200L << 10, state.length + (1L << 20))) {
             disk.leaveFree(free);
             disk.startDaemon();
             assertThat(disk.daemon().exitCode()).isOne();
             assertThat(disk.daemon().errorLines().getLast()).contains("the old files are unchanged");
-            assertThat(disk.data().resolve("node")).content().contains("format=1");
+            assertThat(disk.data().resolve("node")).content().contains("format=3");
             assertThat(disk.data().resolve("state")).hasBinaryContent(state);
         }
         disk.free();
         disk.startDaemon().awaitReady();
-        assertThat(disk.keys()).isEqualTo(keys);
+        assertThat(disk.keys()).hasSize(2_000).containsEntry("k2000", "\0".repeat(900));
         assertThat(disk.data().resolve("state")).doesNotExist();
     }
 

@@ -105,8 +105,7 @@ public final class DiskStore implements Store {
     public Event.Started open(long wallMillis) throws IOException {
         try {
             Recovery recovery = Recovery.run(options.disk());
-            Event.Started found = recovery.describe(wallMillis);
-            Event.Started event = found.with(format.load(MigratedRuns.clusterVersion(found.logs())));
+            Event.Started event = recovery.describe(wallMillis).with(format.load());
             index = recovery.index();
             savedOrigin = event.origin().orElse(null);
             logRecovery(recovery, event);

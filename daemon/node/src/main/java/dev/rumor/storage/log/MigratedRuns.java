@@ -4,7 +4,6 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.records.Format1Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,15 +14,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MigratedRuns {
     private MigratedRuns() {}
-
-    /// Release 0.2 refuses migrated runs from its peers, so their cluster needs a newer version. This is derived
-    /// from the logs at each start, because a crash can follow the migration at once.
-    static ClusterVersion clusterVersion(List<Event.StoredLog> logs) {
-        boolean hasMigratedRuns = logs.stream()
-                .anyMatch(log -> !log.runEnds().isEmpty()
-                        && Format1Stream.isMigrated(log.runEnds().getLast()));
-        return hasMigratedRuns ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
-    }
 
     /// The part of [Run#cost] that does not count for a stored run. Records that were one run in format 1 are many runs
     /// now. With their full cost, the node would trim records that release 0.1 has kept within the same limits.

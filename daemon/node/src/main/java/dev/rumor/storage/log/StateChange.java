@@ -53,7 +53,7 @@ public sealed interface StateChange {
 
     record CleanShutdown() implements StateChange {}
 
-    /// Follows a removal that is second-hand. No entry has this key, so earlier releases read it without an effect.
+    /// Follows a removal that is second-hand. No entry has this key.
     StateChange SECOND_HAND = new EntryDeleted("second-hand");
 
     static byte[] encode(List<StateChange> changes) {

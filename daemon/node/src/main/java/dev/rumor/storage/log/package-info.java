@@ -22,7 +22,7 @@
 /// are damaged, and the node fetches them from other members. If too much is damaged, the lost records can be
 /// unknown. The node then uses a new origin, because it cannot keep the promises that it made under the old one.
 ///
-/// **Format 1.** The package `legacy` converts a log of release 0.1 before the store opens it.
+/// **Format 1.** The package `migration` converts a log of release 0.1 before the store opens it.
 ///
 /// **Errors.** After a failed sync, the writer cuts the log back and writes again, because a second sync could
 /// succeed without writing the data. A full disk is not an error: records wait in memory until there is space.

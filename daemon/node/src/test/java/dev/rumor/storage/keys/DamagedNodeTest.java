@@ -60,12 +60,9 @@ class DamagedNodeTest {
         }
     }
 
-    /// The files are those of a crash, so no file for an earlier release has the keys.
     private void stopAndDamage(Rumor node, boolean deletes) throws IOException {
         node.close();
         Path path = directory.resolve(node.name());
-        Files.writeString(
-                path.resolve("node"), Files.readString(path.resolve("node")).replaceAll("format=.", "format=4"));
         Path file = path.resolve(SqliteRowStore.NAME);
         Files.writeString(file, Files.readString(file, ISO_8859_1).replace("first value", "wrong value"), ISO_8859_1);
         if (deletes) {
@@ -119,10 +116,6 @@ class DamagedNodeTest {
                 restarted.set("later", new byte[1]).join(); // waits until the map has applied the log
                 assertNotReady(restarted);
             }
-            assertThat(directory.resolve("n1/node"))
-                    .content()
-                    .as("no earlier release may start")
-                    .contains("format=4");
         }
     }
 

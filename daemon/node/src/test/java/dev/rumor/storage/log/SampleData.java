@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.legacy.Format1Migration;
+import dev.rumor.storage.migration.Format1Migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -12,7 +12,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
-import dev.rumor.storage.legacy.Format1Migration;
+import dev.rumor.storage.migration.Format1Migration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -63,15 +63,5 @@ record NoteFiles(Disk disk) {
     private static String encodeRollouts(byte[] content) {
         return HexFormat.of().toHexDigits(Block.checksum(ByteBuffer.wrap(content)))
                 + HexFormat.of().formatHex(content);
-    }
-
-    void write(Commit.Notes notes) throws IOException {
-        disk.replace(NOTES, withChecksum(notes.cluster()));
-        if (notes.rollouts().length > 0) {
-            disk.replace(ROLLOUTS, (encodeRollouts(notes.rollouts()) + "\n").getBytes(US_ASCII));
-        }
-        if (notes.areFinal()) {
-            disk.replace(COMPLETE, new byte[0]);
-        }
     }
 }

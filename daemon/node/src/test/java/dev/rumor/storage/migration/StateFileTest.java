@@ -1,25 +1,17 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.state.entry.Attributes;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
-import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.store.MemoryRowStore;
-import dev.rumor.storage.log.Block;
 import dev.rumor.storage.log.FaultyDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -41,16 +33,8 @@ class StateFileTest {
                     + "1402036f70730603776879" + "0808feffffffffffffff";
     private static final String TAGGED = "02" + TAGGED_ORIGIN + TAGGED_ENTRIES + "03" + "00" + "00";
 
-    private static byte[] file(byte[] chunk) {
-        return ByteBuffer.allocate(8 + chunk.length)
-                .putInt(chunk.length)
-                .putInt(Block.checksum(ByteBuffer.wrap(chunk)))
-                .put(chunk)
-                .array();
-    }
-
     private static byte[] file(String chunk) {
-        return file(HexFormat.of().parseHex(chunk));
+        return OldStateFile.chunk(HexFormat.of().parseHex(chunk));
     }
 
     private static StoredMap read(byte[] file) throws IOException, InvalidStateException {
@@ -61,24 +45,12 @@ class StateFileTest {
         return map;
     }
 
-    private static byte[] write(StoredMap map, Format format) throws IOException {
-        FaultyDisk disk = new FaultyDisk();
-        new StateFile(disk.create(StateFile.NAME)).write(map, format);
-        return disk.bytes(StateFile.NAME);
-    }
-
     private static StateMap load(StoredMap map) {
         return new StateMap(map.load(_ -> Long.MAX_VALUE).map());
     }
 
-    /// The earlier releases accept the items in any order.
     @Test
-    void theFormatsDoNotChange() throws Exception {
-        assertThat(write(read(file(POSITIONAL)), Format.POSITIONAL))
-                .isEqualTo(file("01" + POSITIONAL_ENTRIES + POSITIONAL_ORIGIN + "03" + "00"));
-        assertThat(write(read(file(TAGGED)), Format.TAGGED))
-                .isEqualTo(file("02" + TAGGED_ENTRIES + TAGGED_ORIGIN + "03" + "00" + "00"));
-
+    void bothFormatsAreRead() throws Exception {
         StateMap map = load(read(file(POSITIONAL)));
         assertThat(map.get("k").value()).asString().isEqualTo("1");
         assertThat(map.find("l").isTombstone()).isTrue();
@@ -86,31 +58,14 @@ class StateFileTest {
         assertThat(load(read(file(TAGGED))).get("k").attributes().message()).isEqualTo("why");
     }
 
+    /// Releases 0.4 to 0.7 wrote the origins after the entries.
     @Test
-    void chunksHaveALimitedSize() throws Exception {
-        KeyEntry model = load(read(file(POSITIONAL))).get("k");
-        StoredMap map = new StoredMap(new MemoryRowStore());
-        for (int k = 0; k < 200; k++) {
-            map.add(new KeyEntry(
-                    "k" + k,
-                    model.version(),
-                    0,
-                    new byte[10_000],
-                    Lifetime.PERMANENT,
-                    false,
-                    model.writes(),
-                    Attributes.NONE));
-        }
-        map.finish(StoredMap.Head.EMPTY);
-        ByteBuffer file = ByteBuffer.wrap(write(map, Format.TAGGED));
-        List<Integer> sizes = new ArrayList<>();
-        for (int position = 0; position < file.limit(); position += 8 + sizes.getLast()) {
-            sizes.add(file.getInt(position));
-        }
+    void theItemsCanHaveAnyOrder() throws Exception {
+        StateMap usual = load(read(file(POSITIONAL)));
+        StateMap reordered = load(read(file("01" + POSITIONAL_ENTRIES + POSITIONAL_ORIGIN + "03" + "00")));
 
-        assertThat(sizes).hasSize(8).allMatch(size -> size < (256 << 10) + 10_100);
-        assertThat(load(read(file.array())).entries().hash())
-                .isEqualTo(load(map).entries().hash());
+        assertThat(reordered.entries().hash()).isEqualTo(usual.entries().hash());
+        assertThat(reordered.versionVector()).isEqualTo(usual.versionVector());
     }
 
     @Test
@@ -151,7 +106,7 @@ class StateFileTest {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
             try {
-                load(read(file(bytes))).expire(ExpiryTime.confirmed(1));
+                load(read(OldStateFile.chunk(bytes))).expire(ExpiryTime.confirmed(1));
                 decoded++;
             } catch (InvalidStateException e) {
                 assertThat(e).hasMessageNotContaining("null");

@@ -1,9 +1,9 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.StateChange;
+import dev.rumor.storage.migration.Format1Sequences.Range;
 import dev.rumor.wire.records.Format1Stream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.storage.legacy.Format1Sequences.Range;
+import dev.rumor.storage.migration.Format1Sequences.Range;
 import dev.rumor.wire.records.Format1Stream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;

@@ -1,13 +1,10 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.util.stream.Collectors.toMap;
 
 import dev.rumor.client.text.Quantity;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
-import dev.rumor.state.cluster.ClusterNotes;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.history.HistoryBatch;
 import dev.rumor.state.history.HistoryState;
@@ -20,7 +17,6 @@ import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
@@ -33,74 +29,53 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Moves the keys from the files of releases 0.2 and 0.3 into the store, and back.
+/// Moves the keys from the files of releases 0.2 and 0.3 into the store. It leaves these files unchanged, so the next
+/// start can repeat an interrupted migration.
 ///
-/// The [DirectoryFormat] states which of the two counts. Each direction completes the other side, and then switches
-/// the format, so the next start repeats an interrupted one. A downgrade keeps the store, because only the store has
-/// the history.
+/// The store can exist already. Releases 0.4 to 0.7 wrote the old files again at a clean stop, to allow a *downgrade*,
+/// if their cluster version was below 0.4. This was usual for a lone node. Only the store then has the history, but an
+/// older release can have changed the files since.
 @NullMarked
-public final class KeyMigration {
+final class KeyMigration {
 
     /// The row with the time of the last downgrade, and with the checkpoint and the fingerprint of its map.
     private static final String DOWNGRADE = "downgrade";
 
     private final Path path;
     private final Disk disk;
-    private final DirectoryFormat format;
     private final NoteFiles notes;
     private final Logger log;
-
-    public KeyMigration(DataDirectory directory) {
-        this(directory.path(), directory.disk(), LoggerFactory.getLogger("rumor." + directory.name() + ".migration"));
-    }
 
     KeyMigration(Path path, Disk disk, Logger log) {
         this.path = path;
         this.disk = disk;
-        this.format = new DirectoryFormat(disk);
         this.notes = new NoteFiles(disk);
         this.log = log;
     }
 
-    /// Also creates the store of a new directory.
-    ///
+    static boolean isOldFile(String name) {
+        return name.matches("(state|notes|history|rollouts|rollouts\\.complete)(\\.new)?") || HistoryFiles.isFile(name);
+    }
+
     /// @param joins whether the cluster can be older than this node
     /// @throws IOException with a message for the user; a later call can succeed
-    public void upgrade(StoredHistory.Options history, boolean joins) throws IOException {
-        if (!format.hasStore()) {
-            try (RowStore rows = new SqliteRowStore(path, disk)) {
-                try {
-                    importAll(rows, history, joins);
-                } catch (StoreException failed) {
-                    if (!failed.isDamage()) {
-                        throw failed;
-                    }
-                    rows.salvage();
-                    importAll(rows, history, joins);
+    void run(StoredHistory.Options history, boolean joins) throws IOException {
+        try (RowStore rows = new SqliteRowStore(path, disk)) {
+            try {
+                importAll(rows, history, joins);
+            } catch (StoreException failed) {
+                if (!failed.isDamage()) {
+                    throw failed;
                 }
-                format.switchToStore();
-            } catch (IOException | StoreException e) {
-                throw new IOException(
-                        "cannot move the keys into their store, and the old files are unchanged: " + reason(e), e);
+                rows.salvage();
+                importAll(rows, history, joins);
             }
-        }
-        deleteOldFiles();
-    }
-
-    private static @Nullable String reason(Exception failure) {
-        return failure instanceof IOException error ? DataDirectory.reason(error) : failure.getMessage();
-    }
-
-    private void deleteOldFiles() throws IOException {
-        for (String name : disk.fileNames()) {
-            if (name.matches("(state|notes|history|rollouts|rollouts\\.complete)(\\.new)?")
-                    || HistoryFiles.isFile(name)) {
-                disk.delete(name);
-            }
+        } catch (IOException | StoreException e) {
+            String reason = e instanceof IOException error ? DataDirectory.reason(error) : e.getMessage();
+            throw new IOException(
+                    "cannot move the keys into their store, and the old files are unchanged: " + reason, e);
         }
     }
 
@@ -206,47 +181,5 @@ public final class KeyMigration {
         if (!isComplete || stated > 0 || !files.isEmpty()) {
             commit.accept(isComplete ? stated : System.currentTimeMillis());
         }
-    }
-
-    /// Lets the release of the cluster version open the directory.
-    ///
-    /// @return the cluster version. If it is 0.4 or higher, nothing has changed
-    public ClusterVersion downgrade() throws IOException {
-        ClusterVersion version = format.load(ClusterVersion.V0_2);
-        if (version.isBefore(ClusterVersion.V0_4) && format.hasStore()) {
-            try (RowStore rows = new SqliteRowStore(path, disk)) {
-                deleteOldFiles();
-                export(rows, version.isBefore(Format.TAGGED.clusterVersion) ? Format.POSITIONAL : Format.TAGGED);
-            } catch (IOException | StoreException e) {
-                deleteOldFiles();
-                throw new IOException("cannot write the keys for release " + version + ": " + reason(e), e);
-            }
-            format.switchToOldFiles();
-        }
-        return version;
-    }
-
-    private void export(RowStore rows, Format encoding) throws IOException {
-        Commit.Notes saved = StoredKeys.notes(rows);
-        if (ClusterNotes.decodeOrNew(saved.cluster()).synchronised() == ClusterNotes.Synchronised.LOST) {
-            throw new IOException("the store has lost keys");
-        }
-        long now = System.currentTimeMillis();
-        long checkpoint;
-        try (Disk.File file = disk.create(StateFile.NAME)) {
-            checkpoint = HistoryFiles.checkpoint(
-                    new StateFile(file).write(new StoredMap(rows), encoding).progress());
-        }
-        notes.write(saved);
-        disk.replace(HistoryFiles.MANIFEST, NoteFiles.withChecksum(HistoryFiles.encodeManifest(now, checkpoint)));
-        rows.put(
-                Table.NOTES,
-                DOWNGRADE,
-                ByteBuffer.allocate(3 * Long.BYTES)
-                        .putLong(now)
-                        .putLong(checkpoint)
-                        .putLong(fingerprint(rows))
-                        .array());
-        rows.commit();
     }
 }

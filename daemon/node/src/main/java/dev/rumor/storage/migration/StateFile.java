@@ -1,8 +1,7 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Format;
@@ -16,11 +15,9 @@ import dev.rumor.state.map.StoredMap;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.Block;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// The file `state` of releases 0.2 and 0.3: the map in chunks, each with its length and checksum.
@@ -29,7 +26,6 @@ final class StateFile {
 
     static final String NAME = "state";
 
-    private static final int CHUNK_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 8;
 
     // The kinds of items in a chunk.
@@ -104,50 +100,19 @@ final class StateFile {
         return buffer.flip();
     }
 
-    /// Writes the rows of a map, with one chunk in memory.
-    StoredMap.Head write(StoredMap map, Format format) throws IOException {
-        Encoder[] chunk = {Encoder.begin(format)};
-        Function<Integer, Encoder> item = kind -> {
-            if (chunk[0].size() >= CHUNK_BYTES) {
-                writeChunk(chunk[0].toBytes());
-                chunk[0] = Encoder.begin(format);
-            }
-            return chunk[0].number(kind);
-        };
-        try {
-            StoredMap.Head head = map.read(entry -> item.apply(ENTRY).entry(entry))
-                    .orElseThrow(() -> new IOException("the store has lost keys"));
-            MapProgress progress = head.progress();
-            progress.origins()
-                    .forEach((origin, each) ->
-                            item.apply(ORIGIN).origin(origin).progress(each).attributes(Attributes.NONE));
-            if (!progress.forgotten().isEmpty()) {
-                progress.forgotten().encode(item.apply(FORGOTTEN));
-            }
-            writeChunk(item.apply(END)
-                    .number(progress.removedTimestamp())
-                    .attributes(Attributes.NONE.withUnloggedChanges(head.unlogged()))
-                    .toBytes());
-            file.sync();
-            return head;
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
-    private void writeChunk(byte[] chunk) {
-        int checksum = Block.checksum(ByteBuffer.wrap(chunk));
-        try {
-            file.write(
-                    ByteBuffer.allocate(HEADER_BYTES + chunk.length)
-                            .putInt(chunk.length)
-                            .putInt(checksum)
-                            .put(chunk)
-                            .flip(),
-                    position);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        position += HEADER_BYTES + chunk.length;
+    /// Writes a map that has only the progress of its origins, in one chunk.
+    void writeWithoutKeys(MapProgress progress) throws IOException {
+        Encoder items = Encoder.begin(Format.POSITIONAL);
+        progress.origins()
+                .forEach((origin, each) -> items.number(ORIGIN).origin(origin).progress(each));
+        byte[] chunk = items.number(END).number(progress.removedTimestamp()).toBytes();
+        file.write(
+                ByteBuffer.allocate(HEADER_BYTES + chunk.length)
+                        .putInt(chunk.length)
+                        .putInt(Block.checksum(ByteBuffer.wrap(chunk)))
+                        .put(chunk)
+                        .flip(),
+                0);
+        file.sync();
     }
 }

@@ -1,15 +1,15 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.RecordId;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.FaultyDisk;
 import dev.rumor.storage.log.StateChange;
 import dev.rumor.storage.log.StoreOptions;
 import dev.rumor.storage.log.TestStore;
+import dev.rumor.storage.migration.Format1Sequences.Range;
 import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.util.List;

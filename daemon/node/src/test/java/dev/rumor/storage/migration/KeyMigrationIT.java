@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,13 +31,13 @@ class KeyMigrationIT {
     private Process process;
 
     public static void main(String[] arguments) throws IOException {
-        KeyMigrationTest.downgrade(KeyMigrationTest.upgrade(Path.of(arguments[0])));
+        KeyMigrationTest.upgrade(Path.of(arguments[0]));
     }
 
     @BeforeEach
     void create() throws IOException {
         Files.writeString(directory.resolve("node"), "format=3\nname=n1\n");
-        hash = KeyMigrationTest.writeState(directory, 4_000, 10_000).entries().hash();
+        hash = OldStateFile.write(directory, 4_000, 10_000).entries().hash();
     }
 
     @AfterEach
@@ -84,13 +84,9 @@ class KeyMigrationIT {
     }
 
     @Test
-    void killsDuringTheUpgradeAndTheDowngradeLoseNothing() throws Exception {
+    void aKillDuringTheUpgradeLosesNothing() throws Exception {
         start("unlimited");
         killWhen(SqliteRowStore.NAME, 10_000_000);
-        assertHasAllKeys();
-
-        start("unlimited");
-        killWhen(StateFile.NAME, 10_000_000);
         assertHasAllKeys();
     }
 
@@ -105,7 +101,7 @@ class KeyMigrationIT {
         assertThat(process.waitFor())
                 .as(Files.readString(temporary.resolve("output")))
                 .isZero();
-        assertThat(directory.resolve("node")).content().contains("format=3");
+        assertThat(directory.resolve("node")).content().contains("format=7");
         assertHasAllKeys();
     }
 }

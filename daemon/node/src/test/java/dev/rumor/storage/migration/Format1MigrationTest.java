@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,7 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.map.StateMap;
-import dev.rumor.state.map.StoredMap;
-import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.GroupHeader;
 import dev.rumor.storage.log.LogState;
@@ -78,10 +75,8 @@ final class Format1Converter implements Closeable {
         // Format 1 has no keys. Without this file, the node would ask for the changes in trimmed and missing records.
         StateMap keys = new StateMap();
         logs.forEach(log -> keys.skip(log.stream.origin(), log.end().number()));
-        StoredMap rows = new StoredMap(new MemoryRowStore());
-        rows.finish(new StoredMap.Head(keys.progress(), new byte[0]));
         try (Disk.File file = disk.create(StateFile.NAME)) {
-            new StateFile(file).write(rows, Format.POSITIONAL);
+            new StateFile(file).writeWithoutKeys(keys.progress());
         }
         disk.sync();
     }

@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -33,8 +33,6 @@ final class HistoryFiles {
 
     static final String MANIFEST = "history";
 
-    private static final long FORMAT = 1;
-
     // The bits above the ordinal of the past.
     private static final int WHILE_UP = 4;
     private static final int EXPIRES = 8;
@@ -63,6 +61,7 @@ final class HistoryFiles {
                 .sum();
     }
 
+    /// The first number is the format, which is always 1.
     static Manifest decodeManifest(byte[] bytes) {
         LongBuffer in = ByteBuffer.wrap(bytes).asLongBuffer().position(1);
         Manifest manifest = new Manifest(in.get(), new ArrayList<>(), new LinkedHashMap<>());
@@ -73,16 +72,6 @@ final class HistoryFiles {
             manifest.files().put(MANIFEST + "-" + in.get(), in.get());
         }
         return manifest;
-    }
-
-    /// A manifest without files.
-    static byte[] encodeManifest(long horizon, long checkpoint) {
-        return ByteBuffer.allocate(4 * Long.BYTES)
-                .putLong(FORMAT)
-                .putLong(horizon)
-                .putLong(1)
-                .putLong(checkpoint)
-                .array();
     }
 
     /// Visits the revisions before the first damage, and returns whether the file is intact. Each has the length

@@ -1,4 +1,4 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.BufferedFileReader;

@@ -1,36 +1,27 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.node.TestTimeout;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
-import dev.rumor.state.entry.Change;
-import dev.rumor.state.entry.Format;
-import dev.rumor.state.entry.InvalidStateException;
-import dev.rumor.state.entry.Lifetime;
-import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.entry.StateRecordId;
-import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.StoredHistory;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.StoredMap;
-import dev.rumor.state.map.UnsavedKeys;
-import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.RowStore.Table;
-import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.keys.SqliteRowStore;
 import dev.rumor.storage.keys.WatchedDisk;
 import dev.rumor.storage.log.FaultyDisk;
 import dev.rumor.storage.log.LogLines;
 import dev.rumor.storage.log.SampleData;
+import dev.rumor.storage.log.StoreOptions;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,22 +36,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
-/// Migrates a directory of release 0.3 that has keys, history, notes and a rollout.
+/// Migrates a directory of release 0.3 that has keys, history, notes and a rollout, and that of a lone node of release
+/// 0.7, which has the old files besides its store.
 class KeyMigrationTest {
 
     static final StoredHistory.Options HISTORY = new StoredHistory.Options(10, 1 << 20, 1 << 20);
-
-    private interface Step {
-        void run(Path directory, Disk disk) throws IOException;
-    }
 
     @TempDir
     static Path temporary;
 
     private static Path sample;
     private static Map<String, String> expected;
+    private static Path lone;
+    private static Map<String, String> expectedOfLone;
     private static int copies;
 
     private Path directory;
@@ -70,6 +60,9 @@ class KeyMigrationTest {
         sample = SampleData.unpack("format-3", temporary).resolve("n1");
         expected = rows(upgrade(copy(sample)));
         assertThat(expected.keySet()).hasSizeGreaterThan(150).contains("NOTES final");
+        lone = SampleData.unpack("lone-0.7", temporary).resolve("stopped/n1");
+        expectedOfLone = rows(copy(lone));
+        assertThat(expectedOfLone.keySet()).anyMatch(key -> key.startsWith("HISTORY early/"));
     }
 
     @BeforeEach
@@ -81,21 +74,14 @@ class KeyMigrationTest {
         return WatchedDisk.copy(from, temporary.resolve("copy-" + copies++));
     }
 
-    private static KeyMigration migration(Path path, Disk disk) {
-        return new KeyMigration(path, disk, LoggerFactory.getLogger("rumor.test"));
-    }
-
     private static void upgrade(Path path, Disk disk) throws IOException {
-        migration(path, disk).upgrade(HISTORY, false);
+        StoreOptions options = new StoreOptions("test", disk, () -> {}, 1 << 20, () -> 0, () -> 1, TestTimeout.LIMIT);
+        DirectoryMigration.run(path, options, HISTORY, false);
     }
 
     static Path upgrade(Path path) throws IOException {
         upgrade(path, new WatchedDisk(path, any -> {}));
         return path;
-    }
-
-    static ClusterVersion downgrade(Path path) throws IOException {
-        return migration(path, new WatchedDisk(path, any -> {})).downgrade();
     }
 
     /// The summary of the history begins with the time of its last gap.
@@ -135,69 +121,59 @@ class KeyMigrationTest {
         Files.write(directory.resolve(name), bytes);
     }
 
-    /// Replaces the file `state`, as an earlier release does after it has written these keys.
-    static StateMap writeState(Path path, int keys, int valueBytes) throws IOException {
-        StateMap map = new StateMap();
-        for (int k = 1; k <= keys; k++) {
-            Change change = new Change("k" + k, new byte[valueBytes], Lifetime.PERMANENT, new Writes(0, List.of()));
-            map.apply(new StateRecordId(new Origin("n1", 1), k), k, new StateRecord(k, List.of(change)));
-        }
-        StoredMap rows = new StoredMap(new MemoryRowStore());
-        rows.write(map.snapshot(), UnsavedKeys.all(), map.progress());
-        Files.deleteIfExists(path.resolve(StateFile.NAME));
-        try (Disk.File file = Disk.of(path).create(StateFile.NAME)) {
-            new StateFile(file).write(rows, Format.TAGGED);
-        }
-        return map;
-    }
-
     // --- results
 
     @Test
-    void theUpgradeDeletesTheOldFilesAndKeepsTheClusterVersion() throws IOException {
+    void theUpgradeDeletesTheOldFilesAndSavesTheLowestClusterVersion() throws IOException {
         upgrade(directory);
 
         assertThat(Disk.of(directory).fileNames()).noneMatch(name -> name.matches("(state|notes|history|rollouts).*"));
-        assertThat(directory.resolve("node")).content().contains("format=4\n", "cluster-version=0.3\n");
+        assertThat(directory.resolve("node")).content().contains("format=7\n", "cluster-version=0.7\n");
         assertThat(load().isComplete()).isTrue();
     }
 
     @Test
-    void theFilesOfADowngradeHaveAllKeysAndNotes() throws IOException {
-        assertThat(downgrade(upgrade(directory))).isEqualTo(ClusterVersion.V0_3);
-        assertThat(directory.resolve("node")).content().contains("format=3\n");
-        for (String name : List.of("notes", "rollouts", "rollouts.complete")) {
-            assertThat(directory.resolve(name)).hasSameBinaryContentAs(sample.resolve(name));
-        }
-
+    void theFilesOfADowngradeAloneHaveAllKeysAndNotes() throws IOException {
+        directory = copy(lone);
         Files.delete(directory.resolve(SqliteRowStore.NAME));
-        upgrade(directory);
-        assertOnlyAGap();
+        Map<String, String> rows = rows(upgrade(directory));
+
+        assertThat(load().isComplete()).isTrue();
+        assertThat(rows.get("HISTORY ")).as("a gap").isNotEqualTo(expectedOfLone.get("HISTORY "));
+        assertThat(expectedOfLone.keySet())
+                .filteredOn(key -> key.matches("ENTRIES.*|ORIGINS .+|NOTES cluster"))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(key -> assertThat(rows.get(key)).as(key).isEqualTo(expectedOfLone.get(key)));
     }
 
     @Test
     void anUnchangedDirectoryNeedsNoImportAndHasNoGap() throws IOException {
-        upgrade(directory);
+        directory = copy(lone);
         try (LogLines log = new LogLines()) {
-            for (int k = 0; k < 2; k++) {
-                downgrade(directory);
-                assertThat(rows(upgrade(directory))).isEqualTo(expected);
-            }
-            assertThat(log.all()).isEmpty();
+            assertThat(rows(upgrade(directory))).isEqualTo(expectedOfLone);
+            assertThat(log.all()).singleElement().asString().contains("releases before 0.7 cannot open it");
         }
     }
 
     @Test
+    void aMigratedDirectoryIsNotChangedAgain() throws IOException {
+        List<String> operations = new ArrayList<>();
+        upgrade(upgrade(directory), new WatchedDisk(directory, operations::add));
+
+        assertThat(operations).isEmpty();
+    }
+
+    @Test
     void writesOfAReleaseWithoutHistoryAreAGap() throws IOException {
-        downgrade(upgrade(directory));
-        StateMap written = writeState(directory, 3, 1);
+        directory = copy(lone);
+        StateMap written = OldStateFile.write(directory, 3, 1);
         Map<String, String> rows = rows(upgrade(directory));
 
         assertThat(new StateMap(load().map()).entries().hash())
                 .isEqualTo(written.entries().hash());
-        assertThat(rows.get("HISTORY ")).isNotEqualTo(expected.get("HISTORY "));
+        assertThat(rows.get("HISTORY ")).isNotEqualTo(expectedOfLone.get("HISTORY "));
         assertThat(rows.keySet())
-                .containsAll(expected.keySet().stream()
+                .containsAll(expectedOfLone.keySet().stream()
                         .filter(key -> key.startsWith("HISTORY"))
                         .toList());
     }
@@ -205,61 +181,64 @@ class KeyMigrationTest {
     /// The store has the first file of the sample before the downgrade, and release 0.3 writes the second one.
     @Test
     void theHistoryOfRelease03ContinuesThatOfTheStore() throws IOException {
-        Disk disk = Disk.of(directory);
-        HistoryFiles.Manifest whole =
-                HistoryFiles.decodeManifest(new NoteFiles(disk).read("history").orElseThrow());
-        writeManifest(whole.horizon(), whole.checkpoints().getLast(), 1);
-        downgrade(upgrade(directory));
-        long downgraded = HistoryFiles.decodeManifest(
-                        new NoteFiles(disk).read("history").orElseThrow())
-                .horizon();
-        Files.copy(sample.resolve("history-2"), directory.resolve("history-2"));
-        writeManifest(downgraded, whole.checkpoints().getLast(), 2);
+        HistoryFiles.Manifest whole = HistoryFiles.decodeManifest(
+                new NoteFiles(Disk.of(directory)).read("history").orElseThrow());
+        long checkpoint = whole.checkpoints().getLast();
+        writeManifest(whole.horizon(), checkpoint, 1);
+        new KeyMigration(directory, Disk.of(directory), NOPLogger.NOP_LOGGER).run(HISTORY, false);
+        assertThat(rows(directory)).isNotEqualTo(expected);
+        long downgraded = System.currentTimeMillis();
+        try (RowStore rows = new SqliteRowStore(directory)) {
+            long fingerprintOfAnotherFile = 1;
+            rows.put(Table.NOTES, "downgrade", numbers(downgraded, checkpoint, fingerprintOfAnotherFile));
+            rows.commit();
+        }
+        writeManifest(downgraded, checkpoint, 2);
 
         assertThat(rows(upgrade(directory))).isEqualTo(expected);
     }
 
     private void writeManifest(long horizon, long checkpoint, int file) throws IOException {
-        byte[] manifest = Arrays.copyOf(HistoryFiles.encodeManifest(horizon, checkpoint), 6 * Long.BYTES);
-        manifest[5 * Long.BYTES - 1] = (byte) file;
-        Files.write(directory.resolve("history"), NoteFiles.withChecksum(manifest));
+        Files.write(directory.resolve("history"), NoteFiles.withChecksum(numbers(1, horizon, 1, checkpoint, file, 0)));
     }
 
-    @Test
-    void aClusterOfRelease04HasNoDowngrade() throws IOException {
-        DirectoryFormat format = new DirectoryFormat(Disk.of(upgrade(directory)));
-        format.load(ClusterVersion.V0_4);
+    private static byte[] numbers(long... numbers) {
+        ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
+        bytes.asLongBuffer().put(numbers);
+        return bytes.array();
+    }
 
-        assertThat(downgrade(directory)).isEqualTo(ClusterVersion.V0_4);
+    /// Release 0.7 was killed while it wrote the old files.
+    @Test
+    void theOldFilesOfAnUnfinishedDowngradeAreIgnored() throws IOException {
+        directory = copy(lone);
+        Path node = directory.resolve("node");
+        Files.writeString(node, Files.readString(node).replace("format=1", "format=4"));
+        Files.write(directory.resolve("state"), new byte[3]);
+
+        assertThat(rows(upgrade(directory))).isEqualTo(expectedOfLone);
         assertThat(directory.resolve("state")).doesNotExist();
-        assertThat(directory.resolve("node")).content().contains("format=4\n");
     }
 
     // --- crashes and failures
 
     @Test
     void theUpgradeCanStopAtEachOperation() throws Exception {
-        stopAtEachOperation(KeyMigrationTest::upgrade);
-    }
-
-    @Test
-    void theDowngradeCanStopAtEachOperation() throws Exception {
-        upgrade(directory);
-        stopAtEachOperation((path, disk) -> migration(path, disk).downgrade());
+        stopAtEachOperation(expected);
     }
 
     @Test
     void theUpgradeAfterADowngradeCanStopAtEachOperation() throws Exception {
-        downgrade(upgrade(directory));
-        stopAtEachOperation(KeyMigrationTest::upgrade);
+        directory = copy(lone);
+        stopAtEachOperation(expectedOfLone);
     }
 
-    private void stopAtEachOperation(Step step) throws Exception {
+    private void stopAtEachOperation(Map<String, String> rows) throws Exception {
         List<Path> stopped = new ArrayList<>();
         Path killed = copy(directory);
-        step.run(killed, new WatchedDisk(killed, any -> stopped.add(copy(killed))));
+        upgrade(killed, new WatchedDisk(killed, any -> stopped.add(copy(killed))));
         int operations = stopped.size();
-        assertThat(operations).isGreaterThan(5);
+        assertThat(operations).isGreaterThanOrEqualTo(5);
         for (int k = 0; k < operations; k++) {
             Path failed = copy(directory);
             int[] left = {k};
@@ -268,35 +247,29 @@ class KeyMigrationTest {
                     throw new IOException("No space left on device");
                 }
             });
-            assertThatThrownBy(() -> step.run(failed, failing))
+            assertThatThrownBy(() -> upgrade(failed, failing))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("space");
             stopped.add(failed);
         }
         for (Path each : stopped) {
-            assertEarlierReleaseRefusesOrHasAllKeys(each);
-            assertThat(rows(upgrade(each))).as("stop %d", stopped.indexOf(each)).isEqualTo(expected);
+            assertEarlierReleaseRefusesOrHasItsFiles(each);
+            assertThat(rows(upgrade(each))).as("stop %d", stopped.indexOf(each)).isEqualTo(rows);
         }
     }
 
-    private static void assertEarlierReleaseRefusesOrHasAllKeys(Path path) throws IOException, InvalidStateException {
-        if (!Files.readString(path.resolve("node")).contains("format=4")) {
-            try (Disk.File file = Disk.of(path).open(StateFile.NAME)) {
-                List<String> keys = new ArrayList<>(List.of("ENTRIES "));
-                new StateFile(file).read(entry -> keys.add("ENTRIES " + entry.key()));
-                assertThat(keys)
-                        .isEqualTo(expected.keySet().stream()
-                                .filter(key -> key.startsWith("ENTRIES"))
-                                .toList());
-            }
-            assertThat(path.resolve("notes")).hasSameBinaryContentAs(sample.resolve("notes"));
-            assertThat(path.resolve("rollouts")).hasSameBinaryContentAs(sample.resolve("rollouts"));
+    private void assertEarlierReleaseRefusesOrHasItsFiles(Path stopped) throws IOException {
+        if (!Files.readString(stopped.resolve("node")).contains("format=7")) {
+            assertThat(Disk.of(directory).fileNames())
+                    .filteredOn(name -> !name.startsWith(SqliteRowStore.NAME))
+                    .allSatisfy(
+                            name -> assertThat(stopped.resolve(name)).hasSameBinaryContentAs(directory.resolve(name)));
         }
     }
 
     @Test
     void anUpgradeWithoutSpaceKeepsTheOldFiles() throws IOException {
-        writeState(directory, 40, 100_000);
+        OldStateFile.write(directory, 40, 100_000);
         WatchedDisk disk = new WatchedDisk(directory, any -> {});
         disk.setFreeSpace(3 << 20);
         assertThatThrownBy(() -> upgrade(directory, disk))
@@ -310,15 +283,13 @@ class KeyMigrationTest {
     // --- damage
 
     @Test
-    void aDamagedStateFileLosesKeysAndPreventsADowngrade() throws IOException {
-        writeState(directory, 10, 100_000);
+    void aDamagedStateFileLosesOnlyTheKeysAfterTheDamage() throws IOException {
+        OldStateFile.write(directory, 10, 100_000);
         flip("state", 900_000);
         upgrade(directory);
 
         assertThat(load().isComplete()).isFalse();
-        assertThat(load().map().entries().size()).isEqualTo(6);
-        assertThatThrownBy(() -> downgrade(directory)).hasMessageContaining("the store has lost keys");
-        assertThat(directory.resolve("node")).content().contains("format=4\n");
+        assertThat(load().map().entries().size()).isEqualTo(8);
     }
 
     @ParameterizedTest
@@ -341,26 +312,26 @@ class KeyMigrationTest {
 
     @Test
     void afterADowngradeTheStoreRepairsTheStateFile() throws IOException {
-        downgrade(upgrade(directory));
+        directory = copy(lone);
         flip("state", 100);
 
-        assertThat(rows(upgrade(directory))).isEqualTo(expected);
+        assertThat(rows(upgrade(directory))).isEqualTo(expectedOfLone);
     }
 
     @Test
     void afterADowngradeTheStateFileRepairsTheStore() throws IOException {
-        downgrade(upgrade(directory));
+        directory = copy(lone);
         Path file = directory.resolve(SqliteRowStore.NAME);
         Files.writeString(file, Files.readString(file, ISO_8859_1).replace("early/", "Early/"), ISO_8859_1);
         upgrade(directory);
 
         assertThat(load().isComplete()).isTrue();
-        assertThat(rows(directory).get("ENTRIES ")).isEqualTo(expected.get("ENTRIES "));
+        assertThat(rows(directory).get("ENTRIES ")).isEqualTo(expectedOfLone.get("ENTRIES "));
     }
 
     @Test
     void aStateFileThatIsMissingAfterADowngradeIsNoEmptyMap() throws IOException {
-        downgrade(upgrade(directory));
+        directory = copy(lone);
         Files.delete(directory.resolve("state"));
         upgrade(directory);
 
@@ -370,24 +341,25 @@ class KeyMigrationTest {
     // --- notes
 
     @Test
-    void aMemberWithoutRolloutsWritesNoFileForThem() throws IOException {
-        FaultyDisk disk = new FaultyDisk();
-        new NoteFiles(disk).write(new Commit.Notes(ClusterNotes.NEW.encode(), new byte[0], false));
-
-        assertThat(disk.fileNames()).containsExactly("notes");
-        assertThat(new NoteFiles(disk).readNotes(false).rollouts()).isEmpty();
+    void aMissingFileOfRolloutsIsNoDamage() throws IOException {
+        assertThat(new NoteFiles(new FaultyDisk()).readNotes(false).rollouts()).isEmpty();
     }
 
     @Test
     void cutNotesNeverReadAsAnEarlierState() throws IOException {
         FaultyDisk disk = new FaultyDisk();
+        for (String name : List.of("notes", "rollouts")) {
+            disk.replace(name, Files.readAllBytes(sample.resolve(name)));
+        }
         NoteFiles notes = new NoteFiles(disk);
-        notes.write(new Commit.Notes(
-                ClusterNotes.NONE.with(ClusterNotes.Synchronised.YES).encode(), new byte[] {1}, false));
+        Commit.Notes whole = notes.readNotes(false);
+        assertThat(whole.cluster()).isNotEqualTo(ClusterNotes.NEW.encode());
+        assertThat(whole.rollouts()).isNotEqualTo(StoredKeys.damaged());
         byte[] rollouts = disk.bytes("rollouts");
         for (int length = 0; length < rollouts.length; length++) {
             disk.replace("rollouts", Arrays.copyOf(rollouts, length));
-            assertThat(notes.readNotes(false).rollouts()).containsExactly(length < rollouts.length - 1 ? -1 : 1);
+            assertThat(notes.readNotes(false).rollouts())
+                    .isEqualTo(length < rollouts.length - 1 ? StoredKeys.damaged() : whole.rollouts());
         }
         byte[] cluster = disk.bytes("notes");
         for (int length = 0; length < cluster.length; length++) {

@@ -1,11 +1,11 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import dev.rumor.client.text.ShortList;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
-import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.StoreOptions;
+import dev.rumor.storage.migration.Format1Sequences.Range;
 import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Migrates a log of release 0.1 (format 1) to format 2. The rest of the store uses only this class.
+/// Migrates a log of release 0.1 (format 1) to format 2.
 ///
 /// [Format1Reader] reads the old log twice: first to find its state and the space that the new log needs, and then to
 /// pass the records to [Format1Converter]. [Format1Files] then replaces the files. [Format1Stream] defines the new

@@ -1,11 +1,11 @@
-package dev.rumor.storage.legacy;
+package dev.rumor.storage.migration;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.rumor.storage.legacy.Format1Sequences.Range;
 import dev.rumor.storage.log.Block;
 import dev.rumor.storage.log.BufferedFileReader;
 import dev.rumor.storage.log.Segment;
+import dev.rumor.storage.migration.Format1Sequences.Range;
 import dev.rumor.wire.records.Format1Stream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
