@@ -22,9 +22,13 @@ export class Acks {
   #isCutOff = false;
   #timer = setInterval(() => (this.sending ??= this.#sendAll()), SIGN_OF_LIFE_MS);
 
-  /** @param {(body: string, failure: Failure) => Promise<{ response: IncomingMessage }>} send @param {boolean} onlyNewest */
-  constructor(send, onlyNewest) {
+  /**
+   * @param {(body: string, failure: Failure) => Promise<{ response: IncomingMessage }>} send
+   * @param {() => void} onSent @param {boolean} onlyNewest
+   */
+  constructor(send, onSent, onlyNewest) {
     this.send = send;
+    this.onSent = onSent;
     this.onlyNewest = onlyNewest;
   }
 
@@ -70,6 +74,7 @@ export class Acks {
         this.accepted(sent, (await this.send(body.join(' '), failure)).response);
       } while (this.#queue.length);
       this.sending = undefined;
+      this.onSent();
     } catch (error) {
       this.error = asRumorError(error, 'cannot acknowledge', 'unreachable');
     }

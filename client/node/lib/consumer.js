@@ -25,36 +25,33 @@ export async function consume(context, topics, callback, { name, onGap, durable 
     throw new TypeError("a consumer needs a name and a topic; '*' matches all");
   const path = `/v1/consumers/${name}`;
   const label = `the consumer '${name}'`;
-  let awaitsGap = false;
-  let linesUntilCurrent = 0;
+  let owesGap = false;
+  let daemonSaysCurrent = false;
 
   const stream = new Stream(context, {
     label,
-    async open(connection, process) {
-      const response = await connection.send(
-        'POST',
-        target(`${path}/records`, { topics, temporary: !durable, process }),
-      );
-      // A stream begins with an empty line. A gap follows it if the daemon has forgotten this process, also if an
-      // earlier request has created the consumer again and its response was lost.
-      linesUntilCurrent = process ? 2 : 1;
-      if (process && response.headers['rumor-consumer'] === 'created') awaitsGap = true;
-      return response;
+    open(connection, process) {
+      daemonSaysCurrent = false;
+      return connection.send('POST', target(`${path}/records`, { topics, temporary: !durable, process, current: true }));
     },
     acknowledge: (body, failure, process) =>
       context.http.request('POST', target(`${path}/ack`, { process, ...failure }), body),
     handle(line, acks) {
       if ('error' in line) throw ended(new RumorError(line.error, line.code));
       if ('gap' in line) return passGap(line.ack, acks);
-      countLine();
+      if ('current' in line) {
+        daemonSaysCurrent = true;
+        updateCurrent();
+      }
       return 'topic' in line ? passRecord(line, acks) : undefined;
     },
   });
 
-  function countLine() {
-    if (stream.isCurrent || --linesUntilCurrent > 0 || awaitsGap) return;
+  function updateCurrent() {
+    if (!daemonSaysCurrent || owesGap) return;
     stream.isCurrent = true;
     stream.lastError = undefined;
+    stream.changed();
   }
 
   /** @param {Json} line @param {Acks} acks */
@@ -71,16 +68,16 @@ export async function consume(context, topics, callback, { name, onGap, durable 
   /** If onGap fails, the gap remains, so the next connection calls it again. @param {string} ack @param {Acks} acks */
   async function passGap(ack, acks) {
     stream.isCurrent = false;
-    awaitsGap = true;
+    owesGap = true;
     try {
       await onGap();
     } catch (cause) {
       acks.add(ack, { outcome: 'retrying', reason: describe(cause) });
       throw new RumorError(`onGap has failed: ${describe(cause)}`, 'failed', { cause });
     }
-    awaitsGap = false;
+    owesGap = false;
     acks.add(ack);
-    countLine();
+    updateCurrent();
   }
 
   /** @param {RumorError} error */

@@ -7,17 +7,22 @@ import tls from 'node:tls';
 import { asRumorError, RumorError } from './results.js';
 import { localTokens, readBearer } from './settings.js';
 
+// The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
+const RELEASE = '0.8';
 // The daemon closes a connection that is idle for 30 s. A write at that moment would have an unknown outcome.
 const MAX_IDLE_MS = 10_000;
 const MAX_IDLE_CONNECTIONS = 16;
 
 /** @param {string} path @param {Record<string, unknown>} parameters */
 export function target(path, parameters = {}) {
-  const query = Object.entries(parameters).flatMap(([name, values]) =>
+  const query = Object.entries({ ...parameters, requires: RELEASE }).flatMap(([name, values]) =>
     [values ?? []].flat().map(value => `${name}=${encodeURIComponent(String(value))}`),
   );
-  return encodeURIComponent(path).replaceAll('%2F', '/') + (query.length ? `?${query.join('&')}` : '');
+  return `${encodeURIComponent(path).replaceAll('%2F', '/')}?${query.join('&')}`;
 }
+
+/** The refusal of a daemon that has not stated its release, and so may not know the parameter `requires`. */
+class UnknownRelease extends RumorError {}
 
 export class Connection {
   tokenFile = '';
@@ -63,6 +68,8 @@ export class Connection {
     const text = Buffer.concat(await response.toArray()).toString();
     const { detail, code } = text.startsWith('{') ? JSON.parse(text) : {};
     if (!detail || !code) throw new Error(`status ${status} is no answer of a daemon`);
+    if ((status === 400 || status === 404) && !response.headers['rumor-release'])
+      throw new UnknownRelease(detail, code);
     const lacksToken = status === 401 && !this.tokenFile;
     throw new RumorError(lacksToken ? `${this.url.origin} requires a token; set RUMOR_TOKEN_FILE` : detail, code);
   }
@@ -97,7 +104,29 @@ export class Http {
       return { response, data };
     } catch (error) {
       connection.socket.destroy();
-      throw connection.failure(error, method === 'GET' ? 'unreachable' : 'outcome_unknown');
+      throw connection.failure(await this.checkRelease(error), method === 'GET' ? 'unreachable' : 'outcome_unknown');
+    }
+  }
+
+  /** Returns the error to report. @param {unknown} error */
+  async checkRelease(error) {
+    if (!(error instanceof UnknownRelease)) return error;
+    const version = await this.#version().catch(() => undefined);
+    // A proxy can have removed the header.
+    if (version && version.localeCompare(RELEASE, 'en', { numeric: true }) >= 0) return error;
+    const runs = version ? `Rumor ${version}` : `a release of Rumor before ${RELEASE}`;
+    const message = `the daemon runs ${runs}, but this client needs ${RELEASE} or newer; upgrade the daemon first`;
+    return new RumorError(message, 'needs_upgrade');
+  }
+
+  /** @returns {Promise<string | undefined>} */
+  async #version() {
+    const connection = await this.connect();
+    try {
+      const status = connection.send('GET', '/v1/status').then(response => response.toArray());
+      return JSON.parse(Buffer.concat(await connection.limit(this.timeout, status)).toString()).version;
+    } finally {
+      connection.socket.destroy();
     }
   }
 

@@ -37,7 +37,7 @@ export function handled(answer) {
   const results = answer.consumers;
   if (answer.handled) {
     const replies = results.filter(each => 'reply' in each).map(({ host, reply }) => ({ host, reply }));
-    return { id, hosts, processes: answer.processes ?? results.length, replies };
+    return { id, hosts, processes: answer.processes, replies };
   }
   const others = results.filter(each => each.state !== 'handled');
   const reasons = new Set(others.map(each => `${each.host} ${each.name} ${each.description}`.trim()));

@@ -29,6 +29,8 @@ export class Stream {
   isCurrent = false;
   /** @type {RumorError | undefined} */
   lastError;
+  /** Wakes `start`. */
+  changed = () => {};
   #closed = new AbortController();
   /** @type {{ connection: Connection, acks: Acks, isHandling: boolean, isOver: boolean } | undefined} */
   #session;
@@ -70,12 +72,14 @@ export class Stream {
     this.context.streams.add(this);
     this.#running = this.#run();
     while (!(this.isCurrent && this.#session && !(this.reader.onlyNewestAck && this.#session.acks.sending))) {
-      if (this.#isClosed || this.lastError?.code === 'invalid' || performance.now() > deadline) {
+      const isRefused = this.lastError?.code === 'invalid' || this.lastError?.code === 'needs_upgrade';
+      if (this.#isClosed || isRefused || performance.now() > deadline) {
         const cause = this.error ?? new RumorError(`it is not ready after ${timeout} ms`, 'unreachable');
         this.stop();
         throw new RumorError(`cannot start ${this.reader.label}: ${cause.message}`, cause.code, { cause });
       }
-      await setTimeout(5);
+      const changed = new Promise(resolve => (this.changed = () => resolve(undefined)));
+      await within(deadline - performance.now(), changed).catch(() => {});
     }
   }
 
@@ -90,6 +94,7 @@ export class Stream {
 
   stop() {
     this.#closed.abort();
+    this.changed();
     const session = this.#session;
     if (session && !session.isHandling) void session.acks.end().then(() => session.connection.socket.destroy());
   }
@@ -99,6 +104,7 @@ export class Stream {
     if (error.message !== this.lastError?.message)
       this.context.logger.warn(`rumor: ${this.reader.label}: ${error.message}`);
     this.lastError = error;
+    this.changed();
   }
 
   async #run() {
@@ -124,13 +130,17 @@ export class Stream {
       this.#accepted?.socket.destroy();
       this.#accepted = connection;
       const process = (this.#process = response.headers['rumor-process']?.toString());
-      acks = new Acks((body, failure) => this.reader.acknowledge(body, failure, process), !!this.reader.onlyNewestAck);
+      acks = new Acks(
+        (body, failure) => this.reader.acknowledge(body, failure, process),
+        () => this.changed(),
+        !!this.reader.onlyNewestAck,
+      );
       acks.accepted(sent, response);
       this.#session = { connection, acks, isHandling: false, isOver: false };
       await this.#read(batches(response, timeout), this.#session);
       return acks.error ?? new RumorError('the daemon has ended the stream', 'unreachable');
     } catch (error) {
-      return connection.failure(error, 'unreachable');
+      return connection.failure(await this.context.http.checkRelease(error), 'unreachable');
     } finally {
       if (this.#session) this.#session.isOver = true;
       await acks?.end();

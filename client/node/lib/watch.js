@@ -33,7 +33,7 @@ export async function watch(context, prefix, { name, onChange = () => {}, binary
     acknowledge: (body, failure, process) =>
       isNamed
         ? context.http.request('POST', target(`/v1/watches/${name}/ack`, { process, ...failure }), body)
-        : context.http.request('GET', '/v1/access'), // the response shows whether the daemon is in contact with its cluster
+        : context.http.request('GET', target('/v1/access')), // it shows whether the daemon is in contact with its cluster
     handle(line, acks) {
       if ('error' in line) throw new RumorError(line.error, line.code ?? 'unreachable');
       if (line.reset) pending.clear();
@@ -59,6 +59,7 @@ export async function watch(context, prefix, { name, onChange = () => {}, binary
     }
     if (isNamed) acks.add(ack, failure);
     stream.isCurrent = visible !== undefined;
+    stream.changed();
   }
 
   await stream.start();

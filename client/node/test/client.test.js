@@ -6,7 +6,7 @@ import { afterEach, beforeEach, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { Rumor } from '../lib/client.js';
 import { readBearer, Settings } from '../lib/settings.js';
-import { FakeDaemon, until } from './fake-daemon.js';
+import { CURRENT, FakeDaemon, until } from './fake-daemon.js';
 
 const options = { name: 'c', onGap() {} };
 const record = (id = '1', payload = 'text') => ({ id, topic: 'news', payload, ack: id });
@@ -106,6 +106,26 @@ test('only the daemon says that a key is absent', async () => {
   await assert.rejects(rumor.get('key'), { code: 'unreachable' });
 });
 
+test('an old daemon gets one clear error', async () => {
+  daemon.headers = {};
+  /** @type {[number, unknown]} */
+  const refusal = [400, { code: 'invalid', detail: "unknown parameter 'requires'" }];
+  daemon.answers = [refusal, [200, { version: '0.7.0' }], refusal, [0, '']];
+  const code = 'needs_upgrade';
+  await assert.rejects(rumor.set('key', 'value'), { code, message: /0\.7\.0, .* 0\.8 .* upgrade the daemon first/ });
+  await assert.rejects(rumor.get('key'), { code, message: /before 0\.8/ });
+  assert.equal(String(daemon.requests[0].query), 'requires=0.8');
+});
+
+test('a proxy may remove the release', async () => {
+  daemon.headers = {};
+  daemon.answers = [
+    [404, { code: 'not_known', detail: 'no such key' }],
+    [200, { version: '0.10.0' }],
+  ];
+  assert.equal(await rumor.get('key'), undefined);
+});
+
 test('checks a write before it is sent', async () => {
   // @ts-expect-error: JavaScript can pass it
   await assert.rejects(rumor.set('key', undefined), TypeError);
@@ -116,7 +136,7 @@ test('checks a write before it is sent', async () => {
 
 test('acknowledges after the callback and at close', async () => {
   let mayEnd = false;
-  daemon.firstLines = ['', record()];
+  daemon.firstLines = [CURRENT, record()];
   const consumer = await rumor.consume('news', () => until(() => mayEnd), options);
   await until(() => daemon.requests.length > 1); // a sign of life
   assert.deepEqual(daemon.acks, []);
@@ -135,7 +155,8 @@ test('sends no sign of life before it has the id of its process', async () => {
 });
 
 test('fails a record and continues', async () => {
-  daemon.firstLines = ['', record(), { id: '2', topic: 'news', payload_base64: '/w==', ack: '2' }, record('3', '3')];
+  const binary = { id: '2', topic: 'news', payload_base64: '/w==', ack: '2' };
+  daemon.firstLines = [CURRENT, record(), binary, record('3', '3')];
   await rumor.consume('news', async payload => BigInt(payload), options);
   await until(() => daemon.acks.length === 3);
   assert.deepEqual(daemon.acks, [
@@ -152,13 +173,25 @@ test('a forgotten process is connected only after onGap', async () => {
   (await daemon.nextStream()).end();
   for (const outcome of ['retrying', null]) {
     const stream = await daemon.nextStream();
-    daemon.consumer = 'continued';
     assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
     stream.send({ gap: {}, ack: 'gap' });
     assert.deepEqual(await daemon.nextAck(), ['gap', outcome]);
+    assert.equal(consumer.connected, false);
+    if (!outcome) stream.send(CURRENT);
   }
-  assert.ok(consumer.connected);
+  await until(() => consumer.connected);
   assert.ok(daemon.requests.slice(1).every(each => each.query.get('process') === 'process-1'));
+});
+
+test('a failed onGap outweighs the word of the daemon', async () => {
+  let calls = 0;
+  const consumer = await rumor.consume('news', String, { name: 'c', onGap: () => assert.equal(++calls, 2) });
+  daemon.firstLines = [CURRENT, record()];
+  (await daemon.nextStream()).send({ gap: {}, ack: 'gap' });
+  assert.deepEqual(await daemon.nextAck(), ['gap', 'retrying']);
+  assert.deepEqual([await daemon.nextAck(), consumer.connected], [['1', null], false]);
+  (await daemon.nextStream()).send({ gap: {}, ack: 'gap' });
+  await until(() => consumer.connected);
 });
 
 test('is cut off by silence and with its daemon', async context => {

@@ -5,6 +5,8 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
+export const CURRENT = { current: true };
+
 /** @template T @param {() => T} condition @returns {Promise<NonNullable<T>>} */
 export async function until(condition) {
   for (const deadline = performance.now() + 60_000; performance.now() < deadline; await setTimeout(5)) {
@@ -23,13 +25,12 @@ export class FakeDaemon {
   /** @type {[string, string | null][]} */
   acks = [];
   /** @type {unknown[]} */
-  firstLines = [''];
+  firstLines = [CURRENT];
   /** @type {{ send(...lines: unknown[]): void, end(): void, isOpen(): boolean }[]} */
   streams = [];
-  consumer = 'created';
   streamDelay = 0;
   /** @type {Record<string, string>} */
-  headers = {};
+  headers = { 'rumor-release': '0.8' };
 
   #server = createServer(async (request, response) => {
     const { pathname, searchParams: query } = new URL(request.url ?? '', this.url);
@@ -37,7 +38,7 @@ export class FakeDaemon {
     this.requests.push({ query, body, authorization: request.headers.authorization });
     if (/\/(records|keys)$/.test(pathname)) {
       await setTimeout(this.streamDelay);
-      response.writeHead(200, { 'rumor-process': 'process-1', 'rumor-consumer': this.consumer });
+      response.writeHead(200, { 'rumor-process': 'process-1' });
       /** @param {unknown[]} lines */
       const send = (...lines) => response.write(lines.map(line => `${line && JSON.stringify(line)}\n`).join(''));
       send(...this.firstLines);

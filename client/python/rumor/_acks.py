@@ -21,13 +21,17 @@ class Acks:
     """Belongs to one connection of a stream. The next connection repeats the lines that remain unacknowledged."""
 
     def __init__(
-        self, send: Callable[[str, Failure], HTTPResponse], interrupt: Callable[[], None], only_newest: bool
+        self,
+        send: Callable[[str, Failure], HTTPResponse],
+        interrupt: Callable[[], None],
+        on_sent: Callable[[], None],
+        only_newest: bool,
     ) -> None:
         self.error: RumorError | None = None
         self.is_callback_running = False
         # An entry stays until the daemon has accepted it. The daemon pauses at 65,536 unacknowledged records.
         self.queue: list[tuple[str, Failure]] = []
-        self._send, self._interrupt, self._only_newest = send, interrupt, only_newest
+        self._send, self._interrupt, self._on_sent, self._only_newest = send, interrupt, on_sent, only_newest
         self._heard, self._is_cut_off = 0.0, False
         self._wake, self._ending = threading.Event(), threading.Event()
         self.thread = threading.Thread(target=self._run, name="rumor-acks", daemon=True)
@@ -64,6 +68,7 @@ class Acks:
                 is_last = self._ending.is_set() and not self.is_callback_running
                 while self.queue:
                     self._send_batch()
+                self._on_sent()
         except RumorError as error:
             self.error = error
         self._ending.wait()

@@ -47,16 +47,13 @@ class Consumer(Stream):
             raise ValueError("a consumer needs a topic; '*' matches all")
         self._path, self._temporary = f"/v1/consumers/{name}", None if durable else "true"
         self._callback, self._on_gap, self._binary, self._records = callback, on_gap, binary, records
-        self._awaits_gap, self._lines_until_current = False, 0
+        self._owes_gap, self._daemon_says_current = False, False
 
     def _open(self, connection: Connection, timeout: float) -> HTTPResponse:
-        url = target(self._path + "/records", topics=self._topics, temporary=self._temporary, process=self._process)
-        response = connection.send("POST", url, b"", timeout)
-        # A stream begins with an empty line. A gap follows it if the daemon has forgotten this process, also if an
-        # earlier request has created the consumer again and its response was lost.
-        self._lines_until_current = 2 if self._process else 1
-        self._awaits_gap = bool(self._process) and (self._awaits_gap or response.headers["Rumor-Consumer"] == "created")
-        return response
+        self._owes_gap, self._daemon_says_current = self._owes_gap and bool(self._process), False
+        path = self._path + "/records"
+        url = target(path, topics=self._topics, temporary=self._temporary, process=self._process, current="true")
+        return connection.send("POST", url, b"", timeout)
 
     def _acknowledge(self, body: str, failure: Failure) -> HTTPResponse:
         outcome, reason = failure or (None, None)
@@ -69,10 +66,11 @@ class Consumer(Stream):
                 return
             if "gap" in line or self._has_inherited_data:
                 await self._pass_gap(line["ack"] if "gap" in line else None, acks)
-            if not self._is_current:
-                self._lines_until_current -= 1
-                if self._lines_until_current <= 0 and not self._awaits_gap:
-                    self._is_current, self._error = True, None
+            if "current" in line:
+                self._daemon_says_current = True
+            if not self._is_current and self._daemon_says_current and not self._owes_gap:
+                self._is_current, self._error = True, None
+                self._changed.set()
             if "topic" in line:
                 try:
                     payload: Any = content(line, "payload", self._binary)
@@ -87,7 +85,7 @@ class Consumer(Stream):
 
     async def _pass_gap(self, ack: str | None, acks: Acks) -> None:
         """If on_gap fails, the gap remains, so the next connection calls it again."""
-        self._is_current, self._awaits_gap = False, self._awaits_gap or bool(ack)
+        self._is_current, self._owes_gap = False, self._owes_gap or bool(ack)
         try:
             await self._finish(self._on_gap())
         except (Exception, SystemExit) as error:
@@ -96,7 +94,7 @@ class Consumer(Stream):
             raise RumorError(f"on_gap has failed: {describe(error)}", "failed") from error
         self._has_inherited_data = False
         if ack:
-            self._awaits_gap = False
+            self._owes_gap = False
             acks.add(ack)
 
     def _check_end(self, line: Json) -> None:

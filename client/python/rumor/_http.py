@@ -2,18 +2,21 @@
 
 import json
 import os
+import re
 import socket
 import ssl
 import time
 import weakref
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode
 
 from ._results import RumorError
 from ._settings import Address, File, Settings, local_tokens, read_bearer
 
+# The oldest daemon that this client can use. Each request states it, so an older daemon refuses before it acts.
+RELEASE = "0.8"
 # The daemon closes a connection that is idle for 30 s. A write at that moment would have an unknown outcome.
 MAX_IDLE_SECONDS = 10
 MAX_IDLE_CONNECTIONS = 16
@@ -24,7 +27,11 @@ _inherited: "list[Connection]" = []
 
 def target(path: str, **parameters: object) -> str:
     given = {name: value for name, value in parameters.items() if value is not None}
-    return quote(path) + ("?" + urlencode(given, doseq=True, quote_via=quote) if given else "")
+    return quote(path) + "?" + urlencode(given | {"requires": RELEASE}, doseq=True, quote_via=quote)
+
+
+class UnknownRelease(RumorError):
+    """The refusal of a daemon that has not stated its release, and so may not know the parameter "requires"."""
 
 
 class Connection:
@@ -59,6 +66,8 @@ class Connection:
             raise HTTPException(f"status {response.status} is no answer of a daemon") from None
         if response.status == 401 and not self.token_file:
             raise RumorError(f"{self.address.url} requires a token; set RUMOR_TOKEN_FILE", error.code)
+        if response.status in (400, 404) and "Rumor-Release" not in response.headers:
+            raise UnknownRelease(str(error), error.code)
         raise error
 
     @contextmanager
@@ -102,7 +111,7 @@ class Http:
     ) -> tuple[HTTPResponse, bytes]:
         connection = self._reuse() or self.connect()
         try:
-            with connection.errors("unreachable" if method == "GET" else "outcome_unknown"):
+            with self.release_check(), connection.errors("unreachable" if method == "GET" else "outcome_unknown"):
                 response = connection.send(method, target, body, self.timeout + wait)
                 data = response.read()
         except BaseException:
@@ -114,6 +123,24 @@ class Http:
         else:
             self._idle.append(connection)
         return response, data
+
+    @contextmanager
+    def release_check(self) -> Iterator[None]:
+        try:
+            yield
+        except UnknownRelease as refusal:
+            version = self._version()
+            if version and _numbers(version) >= _numbers(RELEASE):  # a proxy has removed the header
+                raise RumorError(str(refusal), refusal.code) from None
+            runs = f"Rumor {version}" if version else f"a release of Rumor before {RELEASE}"
+            message = f"the daemon runs {runs}, but this client needs {RELEASE} or newer; upgrade the daemon first"
+            raise RumorError(message, "needs_upgrade") from None
+
+    def _version(self) -> str | None:
+        with suppress(RumorError, OSError, HTTPException, ValueError, LookupError, TypeError):
+            with closing(self.connect()) as connection:
+                return str(json.load(connection.send("GET", "/v1/status", None, self.timeout))["version"])
+        return None
 
     def _reuse(self) -> Connection | None:
         with suppress(IndexError):
@@ -166,6 +193,10 @@ class Http:
         self.is_closed = True
         while connection := self._reuse():
             connection.close()
+
+
+def _numbers(version: str) -> list[int]:
+    return [int(each) for each in re.findall(r"\d+", version)]
 
 
 def close_inherited_sockets() -> None:

@@ -49,7 +49,7 @@ def handled(answer: Json) -> Result:
     id, results = answer["id"], answer["consumers"]
     if answer["handled"]:
         replies = tuple((each["host"], each["reply"]) for each in results if "reply" in each)
-        return Result(id, answer["hosts"], answer.get("processes", len(results)), replies)
+        return Result(id, answer["hosts"], answer["processes"], replies)
     others = [each for each in results if each["state"] != "handled"]
     reasons = dict.fromkeys(f"{each['host']} {each['name']} {each['description']}".strip() for each in others)
     raise WaitError(

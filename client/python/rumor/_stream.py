@@ -46,6 +46,8 @@ class Stream(ABC):
         self._is_current = False
         self._has_inherited_data = is_child
         self._closed = threading.Event()
+        # Wakes the thread that waits for the start.
+        self._changed = threading.Event()
         self._thread = threading.Thread(target=self._run, name="rumor-stream", daemon=True)
 
     @abstractmethod
@@ -84,6 +86,7 @@ class Stream(ABC):
 
     def _stop(self) -> None:
         self._closed.set()
+        self._changed.set()
         if acks := self._acks:
             acks.end()
 
@@ -100,9 +103,10 @@ class Stream(ABC):
 
     def _await_current(self, deadline: float) -> bool:
         while not ((acks := self._acks) and self._is_current and not (self._only_newest_ack and acks.queue)):
-            is_invalid = (error := self._error) and error.code == "invalid"
-            if is_invalid or time.monotonic() > deadline or self._closed.wait(0.005):
+            is_refused = (error := self._error) and error.code in ("invalid", "needs_upgrade")
+            if is_refused or self._closed.is_set() or not self._changed.wait(deadline - time.monotonic()):
                 return False
+            self._changed.clear()
         return True
 
     def _run(self) -> None:
@@ -132,16 +136,19 @@ class Stream(ABC):
         if str(error) != str(self._error):
             log.warning("%s: %s", self._label, error, exc_info=cause)
         self._error = error
+        self._changed.set()
 
     def _follow(self, connection: Connection) -> None:
         sent = time.monotonic()
         with connection.errors("unreachable"):
-            response = self._open(connection, max(self._http.timeout, MIN_READ_SECONDS))
+            with self._http.release_check():
+                response = self._open(connection, max(self._http.timeout, MIN_READ_SECONDS))
             self._process = response.getheader("Rumor-Process")
             self._keep(connection)
             acks = Acks(
                 self._acknowledge,
                 lambda: connection.interrupt() if self._closed.is_set() else None,
+                self._changed.set,
                 self._only_newest_ack,
             )
             acks.accepted(sent, response)

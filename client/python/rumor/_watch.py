@@ -67,7 +67,7 @@ class Watch(Stream, Mapping[str, Value]):
 
     def _acknowledge(self, body: str, failure: Failure) -> HTTPResponse:
         if self._name is None:  # the response shows whether the daemon is in contact with its cluster
-            return self._http.request("GET", "/v1/access")[0]
+            return self._http.request("GET", target("/v1/access"))[0]
         outcome, reason = failure or (None, None)
         url = target(f"/v1/watches/{self._name}/ack", process=self._process, outcome=outcome, reason=reason)
         return self._http.request("POST", url, body.encode())[0]
@@ -87,6 +87,7 @@ class Watch(Stream, Mapping[str, Value]):
                 if "ack" in line:
                     acks.add(line["ack"], failure)
                 self._is_current = self._has_values
+                self._changed.set()
 
     async def _apply(self) -> Failure:
         try:

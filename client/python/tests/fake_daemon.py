@@ -10,6 +10,7 @@ from typing import NamedTuple
 from urllib.parse import parse_qsl, urlsplit
 
 PATIENCE = 60
+CURRENT = {"current": True}
 
 
 class Request(NamedTuple):
@@ -28,11 +29,10 @@ class FakeDaemon(ThreadingHTTPServer):
         self.answers: list[tuple[int, object]] = []
         self.acks: queue.Queue[Request] = queue.Queue()
         # Each stream begins with `first_lines`, and then sends the lines of its queue. None ends it.
-        self.first_lines: list[object] = [""]
+        self.first_lines: list[object] = [CURRENT]
         self.streams: queue.Queue[queue.Queue[object]] = queue.Queue()
         self.sockets: list[socket.socket] = []
-        self.consumer = "created"
-        self.headers: dict[str, str] = {}
+        self.headers = {"Rumor-Release": "0.8"}
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def next_ack(self) -> tuple[str, str | None]:
@@ -76,7 +76,7 @@ class Handler(BaseHTTPRequestHandler):
         for each in self.server.first_lines:
             lines.put(each)
         self.server.sockets.append(self.connection)
-        self.begin(200, {"Connection": "close", "Rumor-Process": process, "Rumor-Consumer": self.server.consumer})
+        self.begin(200, {"Connection": "close", "Rumor-Process": process})
         self.server.streams.put(lines)
         with suppress(OSError):
             for line in iter(lines.get, None):

@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from unittest import mock
 
-from fake_daemon import PATIENCE, FakeDaemon
+from fake_daemon import CURRENT, PATIENCE, FakeDaemon
 
 from rumor import AsyncRumor, Record, Rumor, RumorError, WaitError
 from rumor._settings import Settings, read_bearer
@@ -117,6 +117,19 @@ class RequestTest(ClientTest):
         self.assertIsNone(self.rumor.get("key"))
         self.fails("unreachable", "status 404", lambda: self.rumor.get("key"))
 
+    def test_an_old_daemon_gets_one_clear_error(self) -> None:
+        self.daemon.headers = {}
+        refusal = (400, {"code": "invalid", "detail": "unknown parameter 'requires'"})
+        self.daemon.answers = [refusal, (200, {"version": "0.7.0"}), refusal, (0, "")]
+        self.fails("needs_upgrade", "0.7.0, .* 0.8 .* upgrade the daemon first", lambda: self.rumor.set("key", "value"))
+        self.fails("needs_upgrade", "before 0.8", lambda: self.rumor.get("key"))
+        self.assertEqual(self.daemon.requests[0].query, {"requires": "0.8"})
+
+    def test_a_proxy_may_remove_the_release(self) -> None:
+        self.daemon.headers = {}
+        self.daemon.answers = [(404, {"code": "not_known", "detail": "no such key"}), (200, {"version": "0.10.0"})]
+        self.assertIsNone(self.rumor.get("key"))
+
     def test_checks_a_write_before_it_is_sent(self) -> None:
         self.assertRaises(TypeError, self.rumor.set, "key", None)
         self.assertRaises(ValueError, self.rumor.set, "key", "value", wait="handled", within=0)
@@ -142,13 +155,13 @@ class ConsumerTest(ClientTest):
 
     def test_fails_a_record_and_continues(self) -> None:
         binary = {"id": "2", "topic": "news", "payload_base64": "/w==", "ack": "2"}
-        self.daemon.first_lines = ["", record("1"), binary, record("3", "3")]
+        self.daemon.first_lines = [CURRENT, record("1"), binary, record("3", "3")]
         self.rumor.consume("news", int, on_gap=list, name="c")
         self.assertEqual([self.daemon.next_ack() for _ in range(3)], [("1", "failed"), ("2", "failed"), ("3", None)])
 
     def test_an_awaitable_is_no_success_without_a_loop(self) -> None:
         self.assertRaises(TypeError, self.rumor.consume, "news", asyncio.sleep, on_gap=list, name="c")
-        self.daemon.first_lines = ["", record("1")]
+        self.daemon.first_lines = [CURRENT, record("1")]
         work = asyncio.sleep(0)
         self.addCleanup(work.close)
         self.rumor.consume("news", lambda _: work, on_gap=list, name="c")
@@ -161,12 +174,22 @@ class ConsumerTest(ClientTest):
         self.daemon.next_stream().put(None)
         for outcome in "retrying", None:
             stream = self.daemon.next_stream()
-            self.daemon.consumer = "continued"
             self.assertEqual((self.daemon.next_ack(), consumer.connected), (("1", None), False))
             stream.put(GAP)
             self.assertEqual(self.daemon.next_ack(), ("gap", outcome))
+        self.assertFalse(consumer.connected)
+        stream.put(CURRENT)
         until(lambda: consumer.connected)
         self.assertEqual({each.query["process"] for each in self.daemon.requests[1:]}, {"process-1"})
+
+    def test_a_failed_on_gap_outweighs_the_word_of_the_daemon(self) -> None:
+        consumer = self.rumor.consume("news", len, on_gap=mock.Mock(side_effect=[ValueError(), None]), name="c")
+        self.daemon.first_lines = [CURRENT, record("1")]
+        self.daemon.next_stream().put(GAP)
+        self.assertEqual([self.daemon.next_ack() for _ in range(2)], [("gap", "retrying"), ("1", None)])
+        self.assertFalse(consumer.connected)
+        self.daemon.next_stream().put(GAP)
+        until(lambda: consumer.connected)
 
     def test_is_cut_off_by_silence_and_with_its_daemon(self) -> None:
         consumer = self.rumor.consume("news", len, on_gap=list, name="c")
@@ -231,7 +254,7 @@ class ConsumerTest(ClientTest):
                 for expected in ("1", "failed"), ("2", None):
                     self.assertEqual(await asyncio.to_thread(self.daemon.next_ack), expected)
 
-        self.daemon.first_lines = ["", record("1", "bad"), record("2", "good")]
+        self.daemon.first_lines = [CURRENT, record("1", "bad"), record("2", "good")]
         asyncio.run(main())
 
 

@@ -9,6 +9,7 @@ import dev.rumor.host.NodeObserver;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
+import dev.rumor.http.RequiredRelease;
 import dev.rumor.http.Route;
 import dev.rumor.http.api.DefinitionReader;
 import dev.rumor.http.api.HttpSettings;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,7 +97,7 @@ final class HttpApi implements AutoCloseable {
     /// Starts to accept connections.
     void open(Rumor rumor) {
         NodeApi node = rumor.host().api();
-        connect(server, node);
+        connect(server, node, RequiredRelease.HEADER);
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
                 config.get(HttpSettings.METRICS_OPEN),
@@ -118,10 +120,19 @@ final class HttpApi implements AutoCloseable {
     }
 
     static void connect(HttpServer server, NodeApi node) {
+        connect(server, node, Map.of());
+    }
+
+    /// @param headers for each response
+    private static void connect(HttpServer server, NodeApi node, Map<String, String> headers) {
         node.authenticator().ifPresent(server::secure);
         server.addHeaders(() -> node.outOfContact()
-                .map(time -> Map.of("rumor-out-of-contact", Long.toString(time.toSeconds())))
-                .orElse(Map.of()));
+                .map(time -> {
+                    Map<String, String> all = new HashMap<>(headers);
+                    all.put("rumor-out-of-contact", Long.toString(time.toSeconds()));
+                    return all;
+                })
+                .orElse(headers));
     }
 
     HttpServer server() {

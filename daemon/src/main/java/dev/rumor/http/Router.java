@@ -133,7 +133,9 @@ final class Router {
             return parameters;
         }
         parameters.forEach((name, values) -> {
-            if (!route.queryParameters().contains(name)) {
+            if (name.equals(RequiredRelease.PARAMETER)) {
+                values.forEach(RequiredRelease::check);
+            } else if (!route.queryParameters().contains(name)) {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
                 throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
                         + (known.isEmpty() ? "" : "; known parameters: " + known));

@@ -15,6 +15,10 @@ public interface ConsumerStream extends Batches<RecordBatch> {
     /// Whether the request has created the consumer.
     boolean isNew();
 
+    /// Whether the batches so far have reported the records that a returning program has missed, as far as the node
+    /// knows of them. Once true, it stays true.
+    boolean isCurrent();
+
     /// A sign of life of the program. While the stream is paused, its batches are empty.
     void signal(boolean isPaused);
 

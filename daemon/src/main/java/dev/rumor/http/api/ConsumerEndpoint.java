@@ -47,7 +47,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                         "from",
                         "expire",
                         "temporary",
-                        "process"),
+                        "process",
+                        "current"),
                 Route.write("DELETE", "/v1/consumers/*/failures", 0, this::dismiss, "host"),
                 Route.write(
                         "POST",
@@ -97,10 +98,11 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
                             .map(text -> plain.expiry(expiry(text)))
                             .orElse(plain);
         });
+        boolean saysCurrent = KeyEndpoint.flag(request, "current");
         Optional<ClientProcess> earlier = process(request).map(id -> new ClientProcess(id, "", isTemporary));
         var connection = new ConsumerConnection(
                 earlier.orElseGet(() -> ClientProcess.create("", isTemporary)), ANY_CONNECTION, earlier.isPresent());
-        return new ApiResponse.WithStreamPlace(() -> open(request, options, connection));
+        return new ApiResponse.WithStreamPlace(() -> open(request, options, connection, saysCurrent));
     }
 
     static Optional<Long> process(ApiRequest request) {
@@ -120,7 +122,8 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
     }
 
     /// The limit is checked first, because a refused request must not create a consumer or end its connection.
-    private ApiResponse open(ApiRequest request, ConsumerOptions options, ConsumerConnection connection) {
+    private ApiResponse open(
+            ApiRequest request, ConsumerOptions options, ConsumerConnection connection, boolean saysCurrent) {
         Runnable release = readers.tryAdd().orElseThrow(ReaderLimit::refusal);
         AtomicBoolean hasStream = new AtomicBoolean();
         request.answered().thenRun(() -> {
@@ -132,7 +135,7 @@ record ConsumerEndpoint(Sessions sessions, ReaderLimit readers, boolean isReadOn
             hasStream.set(true);
             return new ApiResponse.Streamed(
                     ApiResponse.JSON_LINES,
-                    new BatchStream<>(stream, sessions, release, new ConsumerLines(stream)::part),
+                    new BatchStream<>(stream, sessions, release, new ConsumerLines(stream, saysCurrent)::part),
                     true,
                     Map.of(
                             "rumor-consumer",

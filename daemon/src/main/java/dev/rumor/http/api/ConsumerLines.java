@@ -11,6 +11,7 @@ import dev.rumor.client.wire.CursorTracker;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Encodes the batches of one consumer as JSON lines. The node keeps its position, so no line repeats a long cursor.
@@ -20,21 +21,31 @@ final class ConsumerLines {
     private final ConsumerStream stream;
     private final CursorTracker position = new CursorTracker("");
 
-    ConsumerLines(ConsumerStream stream) {
+    private boolean owesCurrent;
+
+    /// @param saysCurrent whether the client has asked for a line when the stream [is
+    /// current][ConsumerStream#isCurrent]
+    ConsumerLines(ConsumerStream stream, boolean saysCurrent) {
         this.stream = stream;
+        this.owesCurrent = saysCurrent;
     }
 
     Part part(RecordBatch batch) {
         position.update(batch.startCursor());
-        if (batch.isEmpty()) {
-            return new Part(List.of(Piece.of(batch.isLast() ? end() + "\n" : "\n")), 0, batch.isLast());
+        if (batch.isLast()) {
+            return new Part(List.of(Piece.of(end() + "\n")), 0, true);
         }
+        boolean saysCurrent = owesCurrent && stream.isCurrent();
+        owesCurrent &= !saysCurrent;
+        List<Piece> last = saysCurrent
+                ? List.of(Piece.of(new JsonObject().put("current", true) + "\n"))
+                : batch.isEmpty() ? List.of(Piece.of("\n")) : List.of();
         return new Part(
-                () -> batch.steps()
-                        .map(each -> line(RecordBatch.pass(position, each, true)))
+                () -> Stream.concat(
+                                batch.steps().map(each -> line(RecordBatch.pass(position, each, true))), last.stream())
                         .iterator(),
-                RecordEndpoint.bytes(batch),
-                batch.isLast());
+                batch.isEmpty() ? 0 : RecordEndpoint.bytes(batch),
+                false);
     }
 
     private JsonObject end() {

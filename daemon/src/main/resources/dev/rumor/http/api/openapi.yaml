@@ -13,6 +13,9 @@ info:
     While no other member is connected, each response has the header `Rumor-Out-Of-Contact` with the number of seconds
     since the last contact. A node that has never reached its cluster answers 503 instead of reporting absent keys.
 
+    Each response has the header `Rumor-Release`, such as `0.8`. Any request can state the oldest release that its
+    client can use, as in `requires=0.8`. An older node refuses the request before it has an effect.
+
     To protect the node from malicious web pages, requests with an unknown host name and writes from
     another web site are refused. A request without exactly one valid `Host` header is answered with 400.
 
@@ -888,7 +891,7 @@ paths:
           description: |
             The consumer belongs to one process. Many processes can share its name, and each gets all records. It ends
             two seconds after the client has closed the connection, or after 30 seconds without an acknowledgement,
-            which can be empty. It excludes `expire`, and needs the cluster version 0.7.
+            which can be empty. It excludes `expire`.
           allowEmptyValue: true
           schema: { type: boolean, default: false }
         - name: process
@@ -897,6 +900,13 @@ paths:
             The header `Rumor-Process` of the previous response, if this process connects again. It then continues
             its consumer, or gets a gap if the node does not know the consumer.
           schema: { $ref: "#/components/schemas/Process" }
+        - name: current
+          in: query
+          description: |
+            Adds one line with `current`. Without `process`, it is the first line. Otherwise it follows the gaps that
+            the node knows to be waiting, so a cache is unreliable until then.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
       responses:
         "200":
           description: An endless response. The schema describes each line that is not empty.
@@ -2687,6 +2697,12 @@ components:
       oneOf:
         - { $ref: "#/components/schemas/Record", required: [ack] }
         - { $ref: "#/components/schemas/Gap", required: [ack] }
+        - description: Only with the parameter `current`. It needs no acknowledgement.
+          type: object
+          required: [current]
+          properties:
+            current: { type: boolean }
+          additionalProperties: true
         - description: The last line.
           type: object
           required: [error, code]

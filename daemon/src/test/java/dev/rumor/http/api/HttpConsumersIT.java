@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.node.Version;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -278,6 +279,41 @@ class HttpConsumersIT {
         try (HttpConsumer purge = consume(node, TEMPORARY + "&process=0123456789abcdef")) {
             assertBeginsWithGap(node, purge, "?" + purge.process());
         }
+    }
+
+    @Test
+    void theLineCurrentFollowsTheGapOfAForgottenProcess() throws Exception {
+        Rumor node = nodes.start("n1");
+        try (HttpConsumer first = consume(node, TEMPORARY + "&current")) {
+            assertThat(first.line()).isEqualTo("{\"current\":true}");
+            try (HttpConsumer again = consume(node, TEMPORARY + "&current&" + first.process())) {
+                assertThat(again.next().has("current")).isTrue();
+            }
+        }
+        // The second request repeats one whose response was lost.
+        String unknown = TEMPORARY + "&current&process=0123456789abcdef";
+        try (HttpConsumer created = consume(node, unknown);
+                HttpConsumer continued = consume(node, unknown)) {
+            assertThat(created.header("Rumor-Consumer")).isEqualTo("created");
+            assertThat(continued.next().has("gap")).isTrue();
+            assertThat(continued.next().has("current")).isTrue();
+            String id = send(node, "after the gap");
+            assertThat(continued.nextAck()).isEqualTo(id);
+            assertThat(continued.line()).isEmpty();
+        }
+    }
+
+    @Test
+    void aRequestThatRequiresALaterReleaseHasNoEffect() throws Exception {
+        Rumor node = nodes.start("n1");
+        HttpResponse<String> refused = http.send(node, "PUT", "/v1/keys/a?requires=99.0", "1");
+        assertThat(json(refused).get("code").asString()).isEqualTo("needs_upgrade");
+        assertThat(json(refused).get("detail").asString()).contains(Version.TEXT, "99.0", "upgrade the daemon first");
+        assertRefused(http.send(node, "PUT", "/v1/keys/a?requires=new", "1"), 400, "must be a release");
+
+        String own = refused.headers().firstValue("Rumor-Release").orElseThrow();
+        assertThat(Version.TEXT).startsWith(own + ".");
+        assertThat(http.get(node, "/v1/keys/a?requires=" + own).statusCode()).isEqualTo(404);
     }
 
     private void assertBeginsWithGap(Rumor node, HttpConsumer purge, String ackQuery) throws Exception {

@@ -37,6 +37,8 @@ final class ConsumerFeed implements ConsumerStream {
     private boolean isReading;
     private boolean isPaused;
     private boolean hasReachedEnd;
+    private boolean hasRead;
+    private volatile boolean isCurrent;
     private volatile @Nullable NodeException endReason;
 
     ConsumerFeed(
@@ -86,6 +88,9 @@ final class ConsumerFeed implements ConsumerStream {
         forEachRange(batch, progress::delivered);
         reader.takeProgress().forEach(progress::pass);
         hasReachedEnd |= reader.isAtEnd();
+        // The first batch has only the position. The reader then finds out whether the log still has the next records.
+        isCurrent = isCurrent || !client.connection().resumes() || reader.isAtEnd() || hasRead && !reader.hasGapAhead();
+        hasRead = true;
         send(batch);
     }
 
@@ -166,6 +171,11 @@ final class ConsumerFeed implements ConsumerStream {
     @Override
     public boolean isNew() {
         return isNew;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return isCurrent;
     }
 
     @Override

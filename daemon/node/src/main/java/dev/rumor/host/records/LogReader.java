@@ -121,6 +121,11 @@ public final class LogReader implements AutoCloseable {
         return position.isDone();
     }
 
+    /// Whether a gap is known to follow. Call this on the event loop.
+    public boolean hasGapAhead() {
+        return position.hasUnknownAhead();
+    }
+
     /// If the reader waits for this run, adds the run to the next batch without reading it from the log.
     ///
     /// @return whether the whole run was added

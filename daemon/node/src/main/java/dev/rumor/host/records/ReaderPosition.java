@@ -116,6 +116,12 @@ final class ReaderPosition {
         return unknown.getOrDefault(origin, 0L);
     }
 
+    /// Whether the reader has yet to pass records for which it gets a gap; see [#setUnknown].
+    boolean hasUnknownAhead() {
+        return unknown.keySet().stream()
+                .anyMatch(origin -> unread.containsKey(origin) && number(origin) < unknownUpTo(origin));
+    }
+
     long number(Origin origin) {
         return numbers.getOrDefault(origin, 0L);
     }

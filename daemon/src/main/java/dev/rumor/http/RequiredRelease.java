@@ -1,0 +1,34 @@
+package dev.rumor.http;
+
+import dev.rumor.client.ErrorCode;
+import dev.rumor.node.Version;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// Lets a client state the oldest daemon that it can use. This is a parameter and not a header, because each earlier
+/// release refuses an unknown parameter before it acts.
+@NullMarked
+public final class RequiredRelease {
+
+    static final String PARAMETER = "requires";
+
+    private static final ClusterVersion OWN = ClusterVersion.supportedBy(Version.TEXT);
+
+    /// For each response.
+    public static final Map<String, String> HEADER = Map.of("rumor-release", OWN.toString());
+
+    private RequiredRelease() {}
+
+    /// @throws HttpError if this daemon is older
+    static void check(String release) {
+        if (!release.matches("[0-9]{1,3}\\.[0-9]{1,3}")) {
+            throw HttpError.invalid("the parameter '" + PARAMETER + "' must be a release such as " + OWN);
+        } else if (OWN.isBefore(ClusterVersion.supportedBy(release + ".0"))) {
+            throw new HttpError(
+                    ErrorCode.NEEDS_UPGRADE,
+                    "the daemon runs Rumor " + Version.TEXT + ", but this client needs " + release
+                            + " or newer; upgrade the daemon first");
+        }
+    }
+}
