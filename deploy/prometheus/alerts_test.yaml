@@ -1,7 +1,6 @@
 # promtool test rules deploy/prometheus/alerts_test.yaml
 rule_files:
   - alerts.yaml
-  - alerts-0.1.yaml
 evaluation_interval: 15s
 
 tests:
@@ -229,15 +228,6 @@ tests:
               summary: "absent members in default: 2"
               description: >-
                 No member has reached them for two minutes. `rumor members` lists them.
-      - eval_time: 2m
-        alertname: RumorMemberAway
-      - eval_time: 4m
-        alertname: RumorMemberAway
-        exp_alerts:
-          - exp_labels: {severity: warning, job: rumor, cluster: default}
-            exp_annotations:
-              summary: "2 of default cannot be reached"
-              description: Deprecated name of RumorMemberAbsent.
 
   - name: a log near its limit causes an alert, and a log of the preferred size does not
     interval: 15s
@@ -1068,10 +1058,3 @@ tests:
             exp_annotations:
               summary: "absent members in default: 1"
               description: No member has reached them for two minutes. `rumor members` lists them.
-      - eval_time: 5m
-        alertname: RumorMemberAway
-        exp_alerts:
-          - exp_labels: {severity: warning, job: rumor, namespace: shop, cluster: default}
-            exp_annotations:
-              summary: 1 of default cannot be reached
-              description: Deprecated name of RumorMemberAbsent.

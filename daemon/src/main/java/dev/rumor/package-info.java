@@ -1,5 +1,4 @@
-/// The classes that others know by name: [Main] starts the program `rumor`, and `Rumor` and `Config` are the deprecated
-/// API of release 0.1.
+/// [Main] starts the program `rumor`.
 ///
 /// Four packages assemble the program from the node and the front ends. Each uses only the earlier ones.
 ///

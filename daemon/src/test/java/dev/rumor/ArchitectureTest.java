@@ -73,7 +73,6 @@ class ArchitectureTest {
             "node",
             "simulate",
             "bench",
-            "compat",
             "testcontainers",
             "client");
 
@@ -118,18 +117,17 @@ class ArchitectureTest {
         keys.schema | keys.schema api state client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
-        metrics    | metrics api host wire protocol client compat.node
-        settings   | settings client compat.node
+        metrics    | metrics api host wire protocol client
+        settings   | settings client
         node       | node access broadcasts jobs restarts doctor rollouts usage keys.history services requests api \
                      net security settings tcp keys.replica keys.watch host wire storage state protocol client
-        http       | http api net settings client compat.program
+        http       | http api net settings client
         dns        | dns api net client
         consul     | consul http api net settings client
         monitor    | monitor dns http metrics host protocol client
-        simulate   | simulate simulation client compat.program
+        simulate   | simulate simulation client
         bench      | bench tcp net client
         client     | client proto
-        compat     | compat client
         """)
     void aPackageDependsOnlyOnTheListedOnes(String name, String dependencies) {
         String[] packages = Stream.of(dependencies.strip().split(" +"))
@@ -495,11 +493,6 @@ class ArchitectureTest {
 
         assertThat(repeated)
                 .containsExactlyInAnyOrder(
-                        // deprecated types of release 0.1, and their successors
-                        "dev.rumor.Rumor", "dev.rumor.node.Rumor",
-                        "dev.rumor.Config", "dev.rumor.node.Config",
-                        "dev.rumor.tcp.Address", "dev.rumor.client.Address",
-                        "dev.rumor.host.Subscription", "dev.rumor.client.Subscription",
                         // types that a NodeObserver receives, and types of the client
                         "dev.rumor.protocol.Status", "dev.rumor.client.Status",
                         "dev.rumor.protocol.cluster.Member", "dev.rumor.client.Member");

@@ -36,8 +36,6 @@
 - { broadcast: { topic: a/ü, body: !!binary /wCA }, status: 201, has: '"id":"(?<origin>[^/]+)/(?<number>\w+)' }
 - { record: { origin: $origin, number: $number }, has: '"topic":"a/ü".*"payload_base64":"/wCA"' }
 - { receipts: { origin: $origin, number: $number }, has: '"stored":1' }
-- { recordByOldId: { origin: n1, epoch: my4ja5o6, sequence: 1 }, status: 404 }
-- { holders: { origin: n1, epoch: my4ja5o6, sequence: 1 }, status: 404 }
 - { broadcast: { body: x, wait: all }, status: 201, has: '"reached":true' }
 - { broadcast: { body: x, wait: "7" }, status: 503 }
 - { broadcast: { topic: auto, body: x, wait: handled, within: 5m }, status: 201, has: '"handled":true.*"reply":"done"' }

@@ -19,5 +19,4 @@ public record Member(
         boolean ephemeral,
         Instant joined,
         List<String> addresses,
-        String version)
-        implements Release01Client.MemberMethods {}
+        String version) {}

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param topic if present, read only records of this topic
 /// @param limit the maximum number of records; 0 for no limit
 @SuppressWarnings("deprecation")
-public record ReadOptions(String from, Optional<String> topic, long limit) implements Selection {
+public record ReadOptions(String from, Optional<String> topic, long limit) {
 
     public ReadOptions {
         Arguments.required(from, "from");

@@ -8,7 +8,7 @@ import java.util.List;
 /// @param active the number of all active members
 /// @param missing the names of the active members that have not stored the record; in a large cluster, only the
 ///     first 1,000
-public record Receipts(int stored, int active, List<String> missing) implements Release01Client.ReceiptsMethods {
+public record Receipts(int stored, int active, List<String> missing) {
 
     /// Whether all active members have stored the record.
     public boolean isComplete() {

@@ -63,7 +63,7 @@ import java.util.stream.Stream;
 /// You can call all methods from any thread. They wait for the answer of the daemon, except [#broadcastAsync],
 /// and throw a [RumorException] if the request fails. The client never repeats a request. If its connection is
 /// lost, create a new client, unless it comes from [#connect()].
-public final class RumorClient implements AutoCloseable, Release01Client.ClientMethods {
+public final class RumorClient implements AutoCloseable {
 
     /// The protocol does not permit larger payloads. The limit of a daemon can be lower, see [Status.Limits].
     public static final int MAX_PAYLOAD_BYTES = 8 << 20;

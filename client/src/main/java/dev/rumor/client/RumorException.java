@@ -4,7 +4,7 @@ import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 
 /// A request failed, or its result is unknown. Applications can show the message to their users.
-public final class RumorException extends RuntimeException implements Release01Client.ExceptionMethods {
+public final class RumorException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 

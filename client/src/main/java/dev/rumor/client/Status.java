@@ -24,8 +24,7 @@ public record Status(
         int connected,
         Limits limits,
         String version,
-        boolean ephemeral)
-        implements Release01Client.StatusMethods {
+        boolean ephemeral) {
 
     /// The stored records of one origin, as record numbers.
     ///

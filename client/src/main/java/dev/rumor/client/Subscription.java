@@ -35,8 +35,7 @@ import java.util.function.Consumer;
 /// returns a gap.
 ///
 /// Use a subscription on one thread. Only [#close] may be called on another thread.
-public final class Subscription extends Release01Client.SubscriptionMethods
-        implements Iterator<ReadEvent>, AutoCloseable {
+public final class Subscription implements Iterator<ReadEvent>, AutoCloseable {
 
     private final Reconnector<RecordReader> reconnector;
     private final TopicPatterns topics;

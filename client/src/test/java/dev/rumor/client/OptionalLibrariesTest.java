@@ -20,7 +20,6 @@ class OptionalLibrariesTest {
     public static final class Application implements UnaryOperator<String> {
         @Override
         public String apply(String address) {
-            Release01Client.liveness("absent"); // this class also has methods for JSON
             try (RumorClient client = RumorClient.connect(Address.parse(address), Duration.ofMinutes(1))) {
                 return client.broadcast("news", "hello".getBytes(StandardCharsets.UTF_8))
                         .toString();

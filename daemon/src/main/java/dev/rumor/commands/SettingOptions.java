@@ -1,6 +1,5 @@
 package dev.rumor.commands;
 
-import dev.rumor.compat.program.Release01Program;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.program.SettingArguments;
 import dev.rumor.settings.ConfigSources;
@@ -35,7 +34,6 @@ final class SettingOptions {
                     : each.help();
             spec.addOption(option(each, help));
         }
-        Release01Program.addOptions(spec);
         return new CommandLine(spec);
     }
 

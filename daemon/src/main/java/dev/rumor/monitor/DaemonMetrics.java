@@ -63,11 +63,6 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
     }
 
     @Override
-    public long broadcastCount() {
-        return (long) registry.get("rumor.records.broadcast").functionCounter().count();
-    }
-
-    @Override
     public String scrape() {
         processMetrics.addGauges();
         return registry.scrape();

@@ -4,7 +4,6 @@ import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.compat.program.Release01Program;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
 import dev.rumor.simulation.experiment.ExperimentRollout;
@@ -195,7 +194,7 @@ public final class SimulationSummary {
             json.put("between_zones", betweenZones());
         }
         result.rollout().ifPresent(rollout -> json.put("rollout", rollout(rollout)));
-        return Release01Program.addSimulationFields(json, timeToReach(result.timeToReach()), result.requests());
+        return json;
     }
 
     private JsonObject betweenZones() {

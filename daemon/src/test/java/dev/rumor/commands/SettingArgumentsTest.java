@@ -28,7 +28,6 @@ class SettingArgumentsTest {
         "--insecure=false",
         "--config",
         "--config=file",
-        "--mesh",
         "--help",
         "--",
         "-h",
@@ -73,7 +72,7 @@ class SettingArgumentsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"status", "daemon --help", "daemon --name", "daemon --seeds a --seeds b", "daemon --mesh 3"})
+            strings = {"status", "daemon --help", "daemon --name", "daemon --seeds a --seeds b", "daemon --unknown 3"})
     void picocliReadsTheOtherLines(String line) {
         assertThat(DaemonCommand.parse(line.split(" "))).isEmpty();
     }

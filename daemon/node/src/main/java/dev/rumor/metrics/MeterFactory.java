@@ -1,6 +1,5 @@
 package dev.rumor.metrics;
 
-import dev.rumor.compat.node.Release01Node;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,7 +42,6 @@ final class MeterFactory {
                 .baseUnit(unit.isEmpty() ? null : unit)
                 .tags(tags)
                 .register(registry);
-        Release01Node.addMeter(name, (oldName, text) -> counter(oldName, unit, text, count, tags));
     }
 
     Timer histogram(String name, String description, Duration[] buckets, String... tags) {
@@ -61,7 +59,6 @@ final class MeterFactory {
                 .tags(tags)
                 .strongReference(true)
                 .register(registry);
-        Release01Node.addMeter(name, (oldName, text) -> gauge(oldName, unit, text, value, tags));
     }
 
     /// A gauge whose tags can change.

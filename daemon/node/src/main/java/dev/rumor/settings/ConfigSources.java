@@ -1,7 +1,6 @@
 package dev.rumor.settings;
 
 import dev.rumor.client.text.Suggestion;
-import dev.rumor.compat.node.Release01Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,7 +83,6 @@ public final class ConfigSources {
                 values.put(byVariable.get(name), byVariable.get(name).withoutComment(value));
             } else if (name.startsWith(Setting.PREFIX)
                     && !OTHER_VARIABLES.contains(name)
-                    && !Release01Node.ignoresVariable(name)
                     && !SERVICE_LINK.matcher(name + "=" + value).matches()) {
                 throw new IllegalArgumentException("unknown environment variable " + name + suggestVariable(name));
             }
@@ -123,7 +121,7 @@ public final class ConfigSources {
         given.forEach((name, value) -> {
             if (byName.containsKey(name)) {
                 values.put(byName.get(name), value);
-            } else if (!Release01Node.ignoresSetting(name)) {
+            } else {
                 throw new IllegalArgumentException(
                         "unknown setting " + name + location + Suggestion.of(name, new TreeSet<>(byName.keySet())));
             }

@@ -19,7 +19,6 @@
 /// | `Alarm` | the timer of the node |
 /// | `NodeReadiness` | makes the node ready, or refuses its clients if it is a duplicate |
 /// | `SavedIdentity` | remembers whether the cluster has accepted or refused this node |
-/// | `Address` | a deprecated type of release 0.1 |
 ///
 /// A node and the connections of its peers belong to one event loop, so they need no locks. Clients, TLS handshakes,
 /// name lookups and disk access run on other threads.

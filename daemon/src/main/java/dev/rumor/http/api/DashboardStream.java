@@ -4,7 +4,6 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.Member;
 import dev.rumor.client.text.JsonObject;
-import dev.rumor.compat.program.Release01Program;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.StreamedBody;
@@ -159,14 +158,13 @@ final class DashboardStream {
     private static JsonObject json(Spreads.Spread spread) {
         JsonObject storedAfterMillis = new JsonObject();
         spread.storedAfterNanos().forEach((name, nanos) -> storedAfterMillis.put(name, nanos / 1_000 / 1e3));
-        JsonObject json = new JsonObject().put("id", spread.id().toString()).put("stored_after_ms", storedAfterMillis);
-        return Release01Program.addSpreadFields(json, spread.id(), storedAfterMillis);
+        return new JsonObject().put("id", spread.id().toString()).put("stored_after_ms", storedAfterMillis);
     }
 
     private JsonObject json(Session.Overview node) {
         List<String> lagging = node.lag().compareTo(MIN_LAG) >= 0 ? node.lagging() : List.of();
         long stored = tracker.storedCount();
-        JsonObject json = new JsonObject()
+        return new JsonObject()
                 .put("name", node.status().name())
                 .put("cluster", node.status().cluster())
                 .put("version", node.status().version())
@@ -183,15 +181,13 @@ final class DashboardStream {
                         node.members().stream()
                                 .map(each -> member(each, lagging.contains(each.name())))
                                 .toList());
-        return Release01Program.addClusterFields(json, stored, metrics.broadcastCount());
     }
 
     private static JsonObject member(Member member, boolean isLagging) {
-        JsonObject json = new JsonObject()
+        return new JsonObject()
                 .put("name", member.name())
                 .put("state", member.state())
                 .put("reachability", member.reachability())
                 .put("lagging", isLagging);
-        return Release01Program.addMemberFields(json, member.reachability());
     }
 }

@@ -22,7 +22,4 @@ public interface Metrics {
 
     /// The time since the event loop of the node last responded.
     Duration loopSilence();
-
-    /// The number of records that were broadcast on this node since its start.
-    long broadcastCount();
 }

@@ -566,28 +566,6 @@ paths:
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
-  /v1/records/{origin}/{epoch}/{sequence}:
-    get:
-      operationId: recordByOldId
-      deprecated: true
-      tags: [records]
-      summary: Like `record`, for the id that Rumor 0.1 has given to the record.
-      parameters:
-        - { $ref: "#/components/parameters/node" }
-        - { $ref: "#/components/parameters/epoch" }
-        - { $ref: "#/components/parameters/sequence" }
-      responses:
-        "200":
-          description: The record.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Record" }
-        "400": { $ref: "#/components/responses/Problem" }
-        "401": { $ref: "#/components/responses/Problem" }
-        "403": { $ref: "#/components/responses/Problem" }
-        "404": { $ref: "#/components/responses/Problem" }
-        "421": { $ref: "#/components/responses/Problem" }
-        "503": { $ref: "#/components/responses/Problem" }
   /v1/stream:
     get:
       operationId: stream
@@ -1118,28 +1096,6 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/origin" }
         - { $ref: "#/components/parameters/number" }
-      responses:
-        "200":
-          description: The number of active members that have stored the record, and the names of the others.
-          content:
-            application/json:
-              schema: { $ref: "#/components/schemas/Receipts" }
-        "400": { $ref: "#/components/responses/Problem" }
-        "401": { $ref: "#/components/responses/Problem" }
-        "403": { $ref: "#/components/responses/Problem" }
-        "404": { $ref: "#/components/responses/Problem" }
-        "421": { $ref: "#/components/responses/Problem" }
-        "503": { $ref: "#/components/responses/Problem" }
-  /v1/status/{origin}/{epoch}/{sequence}:
-    get:
-      operationId: holders
-      deprecated: true
-      tags: [cluster]
-      summary: Like `receipts`, for the id that Rumor 0.1 has given to the record.
-      parameters:
-        - { $ref: "#/components/parameters/node" }
-        - { $ref: "#/components/parameters/epoch" }
-        - { $ref: "#/components/parameters/sequence" }
       responses:
         "200":
           description: The number of active members that have stored the record, and the names of the others.
@@ -2223,24 +2179,6 @@ components:
       # No `default`, because a generated Go client would send it without `wait`.
       description: How long to wait for other members, 1ms to 24h, by default 5s. Only valid with `wait`.
       schema: { type: string, examples: [500ms, 1m] }
-    node:
-      name: origin
-      in: path
-      required: true
-      description: The name of the node in an id of Rumor 0.1.
-      schema: { type: string, pattern: "^[A-Za-z0-9._-]{1,64}$" }
-    epoch:
-      name: epoch
-      in: path
-      required: true
-      description: The second part of an id of Rumor 0.1, in base 36.
-      schema: { type: string, pattern: "^[1-9a-z][0-9a-z]{0,12}$" }
-    sequence:
-      name: sequence
-      in: path
-      required: true
-      description: The third part of an id of Rumor 0.1.
-      schema: { type: integer, format: int64, minimum: 1 }
     key:
       name: key
       in: path
@@ -2656,7 +2594,7 @@ components:
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
         ack: { $ref: "#/components/schemas/Ack" }
-        origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
+        origin: { description: "The same as `node`.", $ref: "#/components/schemas/Name" }
       if: { type: object }
       then: { oneOf: [{ required: [payload] }, { required: [payload_base64] }] }
       additionalProperties: true
@@ -2671,7 +2609,7 @@ components:
           properties:
             from: { $ref: "#/components/schemas/Id" }
             to: { $ref: "#/components/schemas/Id" }
-            origin: { deprecated: true, description: "Use `from`.", $ref: "#/components/schemas/Name" }
+            origin: { description: "The node on which the records were broadcast.", $ref: "#/components/schemas/Name" }
           additionalProperties: true
         cursor: { $ref: "#/components/schemas/Cursor" }
         cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
@@ -2867,7 +2805,6 @@ components:
         name: { $ref: "#/components/schemas/Name" }
         state: { $ref: "#/components/schemas/MemberState" }
         reachability: { $ref: "#/components/schemas/Reachability" }
-        liveness: { deprecated: true, description: "Use `reachability`.", $ref: "#/components/schemas/Liveness" }
         ephemeral:
           description: Whether the member loses its records when it stops.
           type: boolean
@@ -3385,11 +3322,6 @@ components:
         `connected` to this node, `indirect` if the member is connected to other members, or `absent` if no member can
         reach it.
       enum: [self, connected, indirect, absent]
-    Liveness:
-      deprecated: true
-      enum: [self, linked, distant, unreachable]
-      # In Go, the constants of all enumerations share one package.
-      x-enum-varnames: [LIVENESS_SELF, LINKED, DISTANT, UNREACHABLE]
     Receipts:
       type: object
       required: [id, stored, active, missing]
@@ -3407,7 +3339,6 @@ components:
           description: The active members that have not stored the record, at most 1,000.
           type: array
           items: { $ref: "#/components/schemas/Name" }
-        committed: { deprecated: true, description: "Compare `stored` with `active`.", type: boolean }
       additionalProperties: true
     Status:
       type: object
@@ -3443,7 +3374,6 @@ components:
           description: The number of members that this node is connected to.
           type: integer
           minimum: 0
-        linked: { deprecated: true, description: "Use `connected`.", $ref: "#/components/schemas/Count" }
         limits:
           type: object
           required: [max_payload, retain_bytes, retain_hard]
@@ -3542,8 +3472,6 @@ components:
           type: integer
           format: int64
           minimum: 0
-        shown: { deprecated: true, description: "Use `stored`.", $ref: "#/components/schemas/Count" }
-        broadcast: { deprecated: true, description: "Use `rumor_records_broadcast_total`.", $ref: "#/components/schemas/Count" }
         receipts:
           description: |
             Whether all members are connected to this node and send it their receipts. In a large cluster, events `spread`
@@ -3558,7 +3486,6 @@ components:
               name: { $ref: "#/components/schemas/Name" }
               state: { $ref: "#/components/schemas/MemberState" }
               reachability: { $ref: "#/components/schemas/Reachability" }
-              liveness: { deprecated: true, description: "Use `reachability`.", $ref: "#/components/schemas/Liveness" }
               lagging:
                 description: Whether the member has lacked records of this node for at least two seconds.
                 type: boolean
@@ -3574,12 +3501,6 @@ components:
           description: |
             For each member that has stored the record, the time in ms from the broadcast to the arrival of the member's
             receipt.
-          type: object
-          additionalProperties: { type: number, minimum: 0 }
-        origin: { deprecated: true, description: "Use `id`.", $ref: "#/components/schemas/Name" }
-        at_ms:
-          deprecated: true
-          description: Use `stored_after_ms`.
           type: object
           additionalProperties: { type: number, minimum: 0 }
       additionalProperties: true

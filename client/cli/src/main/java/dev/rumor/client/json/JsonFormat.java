@@ -13,7 +13,6 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
-import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonObject;
@@ -48,8 +47,8 @@ public final class JsonFormat {
                 .put("id", record.id().toString())
                 .put("node", record.id().node())
                 .put("topic", record.topic())
-                .put("time", Timestamps.format(record.time()));
-        Release01Client.addFields(json, record.id());
+                .put("time", Timestamps.format(record.time()))
+                .put("origin", record.id().node());
         return record.text()
                 .map(text -> json.put("payload", text))
                 .orElseGet(() -> json.put("payload_base64", Base64.getEncoder().encodeToString(record.payload())));
@@ -59,7 +58,7 @@ public final class JsonFormat {
         JsonObject range = new JsonObject()
                 .put("from", records.first().toString())
                 .put("to", new RecordId(records.first().origin(), records.last()).toString());
-        return new JsonObject().put("gap", Release01Client.addFields(range, records.first()));
+        return new JsonObject().put("gap", range.put("origin", records.first().node()));
     }
 
     /// A key with its value, or with `"deleted": true`.
@@ -155,19 +154,17 @@ public final class JsonFormat {
     }
 
     private static JsonObject member(Member member, Versions versions) {
-        JsonObject json = commonFields(member)
+        return commonFields(member)
                 .put("cluster_version", versions.cluster())
                 .put("holds_back", versions.heldBackBy().contains(member.name()));
-        return Release01Client.addFields(json, member);
     }
 
     public static JsonObject receipts(RecordId record, Receipts receipts) {
-        JsonObject json = new JsonObject()
+        return new JsonObject()
                 .put("id", record.toString())
                 .put("stored", receipts.stored())
                 .put("active", receipts.active())
                 .put("missing", receipts.missing());
-        return Release01Client.addFields(json, receipts);
     }
 
     public static JsonObject status(
@@ -197,7 +194,7 @@ public final class JsonFormat {
         if (!awaitedSeeds.isEmpty()) {
             json.put("awaited_seeds", awaitedSeeds);
         }
-        return Release01Client.addFields(json, status);
+        return json;
     }
 
     private static void addHealth(JsonObject json, Health health) {

@@ -107,7 +107,7 @@ class MetricsIT {
         Rumor restarted = nodes.start("n3", durable);
         await().untilAsserted(() -> assertThat(scrape(restarted).value("rumor_records_requested_total"))
                 .isEqualTo(1));
-        assertThat(scrape(restarted).value("rumor_records_pulled_total")).isEqualTo(1);
+        assertThat(scrape(restarted).value("rumor_records_requested_total")).isEqualTo(1);
     }
 
     @Test
