@@ -123,10 +123,8 @@ final class KeyWriter {
             Preparation prepared, ClusterVersion needed, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         switch (prepared) {
-            case Preparation.Ready(StateRecord record) -> {
-                ClusterVersion version = needed.max(replica.writeLimits().neededVersion(record));
-                loop.execute(() -> cancel.complete(broadcast(record, encode(record, version, by), wait, callback)));
-            }
+            case Preparation.Ready(StateRecord record) ->
+                loop.execute(() -> cancel.complete(broadcast(record, encode(record, needed, by), wait, callback)));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }

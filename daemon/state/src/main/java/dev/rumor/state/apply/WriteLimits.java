@@ -1,7 +1,6 @@
 package dev.rumor.state.apply;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -43,7 +42,6 @@ public final class WriteLimits {
     private long unfinishedValueMemory;
     private long diskCapacity = Limits.UNLIMITED;
     private @Nullable Origin writer;
-    private boolean allowsOldRelease;
 
     private MemberHeaps others = MemberHeaps.NONE;
 
@@ -65,34 +63,14 @@ public final class WriteLimits {
         lastOthers = Map.entry(0L, heaps);
     }
 
-    /// @param allows whether a member runs a release before 0.5, or may return to one
-    public void setAllowsOldRelease(boolean allows) {
-        allowsOldRelease = allows;
-    }
-
-    /// The memory of the map that counts against the capacities. All members must agree on it, so the oldest release
-    /// decides.
+    /// The memory of the map that counts against the capacities.
     public long memory() {
-        return map.entries().memory() + (allowsOldRelease ? map.entries().saving() : 0);
+        return map.entries().memory();
     }
 
-    private long memory(Growth growth) {
-        return growth.memory() + (allowsOldRelease ? growth.saving() : 0);
-    }
-
-    /// The size of the grown map without [KeyEntry#saving()], which neither the disk nor an older release has.
+    /// The size of the grown map without [KeyEntry#saving()], which the disk does not have.
     private long fullSize(Growth total) {
         return map.entries().memory() + map.entries().saving() + total.memory() + total.saving();
-    }
-
-    /// A lone node keeps its cluster version, and thus allows a downgrade, until an older release could not hold the
-    /// keys with the same settings.
-    public ClusterVersion neededVersion(StateRecord record) {
-        Unfinished own = unfinished.get(record.timestamp());
-        boolean grows = own != null && own.growth().memory() + own.growth().saving() > 0;
-        boolean fits =
-                fullSize(reserved) <= limits.withDerived(derived(reserved)).maxMemory();
-        return allowsOldRelease || !grows || fits ? ClusterVersion.V0_2 : ClusterVersion.V0_5;
     }
 
     private long derived(Growth total) {
@@ -112,7 +90,7 @@ public final class WriteLimits {
 
     /// The capacity of the disk is converted to the memory at which such keys fill it.
     private long ownCapacity(Growth total) {
-        long memory = memory() + memory(total);
+        long memory = memory() + total.memory();
         double share = memory <= 0 || diskCapacity == Limits.UNLIMITED ? 1 : (double) memory / fullSize(total);
         return Math.min(limits.capacity(), (long) (diskCapacity * share));
     }
@@ -165,13 +143,13 @@ public final class WriteLimits {
         if (growth.bytes() > 0 && entries.cost() + total.bytes() > limits.maxBytes()) {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
-        String problem = growth.bytes() > 0 && memory(growth) > 0 ? findProblemOfCapacity(total) : "";
+        String problem = growth.bytes() > 0 && growth.memory() > 0 ? findProblemOfCapacity(total) : "";
         Growth all = growth.plus(ofUnknownKeys);
         if (problem.isEmpty() && ofUnknownKeys.bytes() > 0 && all.bytes() > 0) {
-            problem = findProblemOfTombstones(memory(ofUnknownKeys), all.plus(reserved));
+            problem = findProblemOfTombstones(ofUnknownKeys.memory(), all.plus(reserved));
         }
         if (problem.isEmpty()
-                && memory(all) > 0
+                && all.memory() > 0
                 && (hasValues || !ofRecord.message().isEmpty())) {
             problem = findProblemOfMaxMemory(all.plus(reserved), hasValues ? SOLUTION : "omit the message");
         }
@@ -192,7 +170,7 @@ public final class WriteLimits {
     }
 
     private String findProblemOfCapacity(Growth total) {
-        long memory = memory() + memory(total);
+        long memory = memory() + total.memory();
         Map.Entry<Long, String> smallest = smallest(total);
         long capacity = smallest.getKey();
         String member = smallest.getValue();
@@ -214,7 +192,7 @@ public final class WriteLimits {
     /// another writer to delete all keys. The full size of a key includes that room.
     private String findProblemOfMaxMemory(Growth total, String solution) {
         long room = (map.entries().keys() + total.keys()) * KeyEntry.WRITER_BYTES;
-        long needed = Math.min(memory() + memory(total) + room, fullSize(total));
+        long needed = Math.min(memory() + total.memory() + room, fullSize(total));
         if (needed <= smallest(total).getKey()) {
             return ""; // the usual write does not visit all members
         }
@@ -230,22 +208,21 @@ public final class WriteLimits {
     /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
     /// still have [Limits#tombstoneReserve].
     private String findProblemOfTombstones(long added, Growth total) {
-        long memory = memory() + memory(total);
+        long memory = memory() + total.memory();
         Map.Entry<Long, String> tightest = tightest(total);
         Map.Entry<Long, String> smallest = smallest(total);
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
         long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
         long reserve = Limits.tombstoneReserve(maxMemory);
-        long each = allowsOldRelease ? KeyEntry.TOMBSTONE_BYTES : KeyEntry.COMPACT_BYTES;
-        long tombstones = map.entries().tombstones() * each;
-        if (memory <= limit || tombstones + memory(reserved) + added <= reserve && memory <= maxMemory + reserve) {
+        long tombstones = map.entries().tombstones() * KeyEntry.COMPACT_BYTES;
+        if (memory <= limit || tombstones + reserved.memory() + added <= reserve && memory <= maxMemory + reserve) {
             return "";
         }
         String member = (limit == ofMaxMemory ? tightest : smallest).getValue();
         return describe(member) + " has no memory to remember the deletion "
                 + "of a key that does not exist; its limit is " + limit + " bytes; try again in a few seconds, or "
-                + SOLUTION + "; below the cluster version 0.5, also start or remove the absent members";
+                + SOLUTION;
     }
 
     /// The record counts against the limits until [#finish], because clients can write faster than the disk.

@@ -5,7 +5,6 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.MemberHeaps;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param heaps those that can limit the writes of this node
 /// @param hasTooSmall whether a present member cannot hold the keys
 /// @param hasUnloaded whether a member can have keys on its disk that it cannot send
-/// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
-///     [#UNKNOWN] if a member of release 0.2 has them
+/// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it
 /// @param heldDerived the derived part of `heldMemory`
 /// @param isKeptElsewhere whether such a member keeps the keys over a restart, or this node would not either
 /// @param needsDerived whether a member that is too small has spare capacity, and so depends on `heldDerived`
@@ -54,8 +52,6 @@ record MemberCapacities(
 
     static final String UNLOADED = "unloaded";
 
-    static final long UNKNOWN = -1;
-
     static final MemberCapacities NONE =
             new MemberCapacities(MemberHeaps.NONE, false, false, 0, 0, false, false, false);
 
@@ -66,7 +62,6 @@ record MemberCapacities(
 
         boolean hasTooSmall = false;
         boolean hasUnloaded = false;
-        boolean hasOlderHolder = false;
         boolean hasPersistentHolder = false;
         boolean isEphemeral = false;
         long heldMemory = 0;
@@ -97,33 +92,19 @@ record MemberCapacities(
             boolean isPersistent = !each.member().isEphemeral();
             holders += each.member().isActive() ? 1 : 0;
             persistentHolders += each.member().isActive() && isPersistent ? 1 : 0;
-            // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
-            boolean isOlderHolder = each.member().isActive()
-                    && ClusterVersion.supportedBy(each.member().software()).equals(ClusterVersion.V0_2);
-            hasOlderHolder |= isOlderHolder;
-            hasPersistentHolder |= isPersistent && (isOlderHolder || number(details, MEMORY) > 0);
+            hasPersistentHolder |= isPersistent && number(details, MEMORY) > 0;
         }
         return new MemberCapacities(
                 heaps(status, ignored),
                 hasTooSmall,
                 hasUnloaded,
-                hasOlderHolder ? UNKNOWN : heldMemory,
+                heldMemory,
                 heldDerived,
-                hasPersistentHolder || isEphemeral && (hasOlderHolder || heldMemory > 0),
+                hasPersistentHolder || isEphemeral && heldMemory > 0,
                 needsDerived,
                 hasTooSmall && ownRank < STATING_MEMBERS);
     }
 
-    /// See `WriteLimits.memory`. The cluster version alone does not show this, because a lone node does not raise it.
-    static boolean allowsOldRelease(Status status) {
-        return status.clusterVersion().isBefore(ClusterVersion.V0_5)
-                && status.members().stream()
-                        .map(each -> ClusterVersion.allowedBy(each.member().software()))
-                        .anyMatch(allowed -> allowed.isBefore(ClusterVersion.V0_5));
-    }
-
-    /// Release 0.3 states the lower one of the capacities of its heap and its free disk space. A full disk must not
-    /// limit a writer, so such a member only causes a warning.
     private static MemberHeaps heaps(Status status, List<String> ignored) {
         List<MemberHeaps.Heap> heaps = new ArrayList<>();
         int tooSmall = 0;
@@ -131,8 +112,7 @@ record MemberCapacities(
             MemberHeaps.Heap heap = heap(member);
             if (member.details().has(Details.TOO_SMALL)) {
                 tooSmall++;
-            } else if (heap.capacity() > 0
-                    && !ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4)) {
+            } else if (heap.capacity() > 0) {
                 heaps.add(heap);
             }
         }

@@ -36,9 +36,6 @@ public final class MemoryShortage {
     private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(4).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
 
-    /// The pause if the size of the other maps is unknown.
-    private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
-
     private static final long NOT_REQUESTED = Long.MAX_VALUE;
     private static final int MAX_NAMED = 20;
 
@@ -170,7 +167,7 @@ public final class MemoryShortage {
 
     /// Whether another present member has all keys.
     public boolean isHeldElsewhere() {
-        return others.heldMemory() != 0;
+        return others.heldMemory() > 0;
     }
 
     /// @param isComplete whether the map has all keys that this node knows of
@@ -179,7 +176,6 @@ public final class MemoryShortage {
         long capacity = limits.capacity();
         // The disk limits only the writes of this node, so the other members do not learn its size.
         writeLimits.setCapacities(context.diskCapacity(), others.heaps());
-        writeLimits.setAllowsOldRelease(MemberCapacities.allowsOldRelease(status));
         warnOfExceededMembers(status);
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
         state(MemberCapacities.SPARE, limits.spare() == 0 ? "" : Long.toString(limits.spare()));
@@ -240,8 +236,7 @@ public final class MemoryShortage {
     /// Empties the map if the map of another member probably fits, and returns whether it did. The caller then
     /// copies that map.
     public boolean tryAgain() {
-        boolean isBlind = others.heldMemory() == MemberCapacities.UNKNOWN;
-        if (!lacksMemory() || context.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
+        if (!lacksMemory() || context.nanos() - lastAttempt < pause) {
             return false;
         }
         if (isHeldElsewhere() && fits(others.heldMemory(), others.heldDerived())) {

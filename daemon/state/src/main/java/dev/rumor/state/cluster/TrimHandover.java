@@ -4,7 +4,6 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.Phase;
@@ -69,12 +68,10 @@ public final class TrimHandover {
 
     /// The node requests one trim at a time.
     public void trim(Effect.Trim trim) {
-        if (!shortage.reliesOnOthers()) {
-            trimOwnSaved(trim);
-        } else if (context.status().clusterVersion().isBefore(ClusterVersion.V0_5)) {
-            context.emit(new ReplicaEffect.Trim(trim)); // older members cannot be asked
-        } else {
+        if (shortage.reliesOnOthers()) {
             ask(trim);
+        } else {
+            trimOwnSaved(trim);
         }
     }
 

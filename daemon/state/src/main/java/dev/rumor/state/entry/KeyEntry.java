@@ -163,7 +163,7 @@ public final class KeyEntry {
         return memory(key, value, attributes()) - saving() + otherWriters() * WRITER_BYTES;
     }
 
-    /// The heap that the releases before 0.5 need in addition to [#memory()].
+    /// The part of the full size that a compact entry does not need on the heap.
     public long saving() {
         return saving(key, value, lifetime(), attributes());
     }

@@ -39,8 +39,8 @@ public record Limits(
         this(maxKeys, maxBytes, maxValueBytes, UNLIMITED, UNLIMITED, List.of());
     }
 
-    /// The limits for a map with this [derived memory][KeyEntry#derivedMemory]. Release 0.3 did not count it, so it
-    /// uses an explicit capacity only when the rest of the heap is full.
+    /// The limits for a map with this [derived memory][KeyEntry#derivedMemory]. It uses an explicit capacity only when
+    /// the rest of the heap is full.
     public Limits withDerived(long derived) {
         return spare == 0
                 ? this

@@ -46,11 +46,13 @@ class MemoryShortageTest {
     private static final long SMALL = 20_000;
     private static final long LARGE = 1_000_000;
 
+    /// 14 values of this size fill a small member.
+    private static final int FOURTEENTH = 1_260;
+
     private final List<Node> nodes = new ArrayList<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean isSecure;
     private boolean isPartitioned;
-    private boolean hasOldVersion;
     private int maxMemoryEighths = 16;
     private long nanos;
 
@@ -62,7 +64,6 @@ class MemoryShortageTest {
         Details details = Details.NONE;
         boolean isAbsent;
         boolean isEphemeral;
-        String software = "0.4.0";
         long diskCapacity = Limits.UNLIMITED;
 
         long maxMemory;
@@ -122,9 +123,13 @@ class MemoryShortageTest {
 
         /// Whether the node removes records that it has not applied.
         boolean reliesOnOthers() {
-            Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(origin, Long.MAX_VALUE)), 0, 0);
-            performed(trim);
-            return trims.removeLast().equals(trim);
+            List<Effect.Removable> logs = nodes.stream()
+                    .map(each -> new Effect.Removable(each.origin, each.log.size()))
+                    .toList();
+            performed(new Effect.Trim(logs, 0, 0));
+            run(0);
+            return trims.removeLast().removable().stream()
+                    .anyMatch(each -> each.upTo() > replica.map().applied(each.origin()));
         }
 
         List<String> keys() {
@@ -173,7 +178,7 @@ class MemoryShortageTest {
 
         @Override
         public void post(Event event) {
-            if (event instanceof Event.DetailChanged(String name, String value) && !hasOldVersion) {
+            if (event instanceof Event.DetailChanged(String name, String value)) {
                 details = details.with(name, value);
             }
         }
@@ -182,13 +187,11 @@ class MemoryShortageTest {
         public Status status() {
             List<Status.MemberStatus> members = nodes.stream()
                     .map(each -> new Status.MemberStatus(
-                            new Member(each.origin, 1, !each.isEphemeral, 0, each.isEphemeral, List.of(), each.software)
+                            new Member(each.origin, 1, !each.isEphemeral, 0, each.isEphemeral, List.of(), "0.8.0")
                                     .withDetails(each.details),
                             each.isAbsent ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
-            return hasOldVersion
-                    ? new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.V0_2, List.of("large"))
-                    : new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.parse("0.3"), List.of());
+            return new Status(origin, true, members, List.of(), 0, 0);
         }
 
         @Override
@@ -240,9 +243,9 @@ class MemoryShortageTest {
         Node ignoring = new Node("ignoring", LARGE, "small");
         Node small = new Node("small", SMALL);
         run(6);
-        large.put("k", 14, 1_000);
-        assertThat(large.write(Draft.put("more", new byte[1_000]))).contains("the member small");
-        assertThat(ignoring.write(Draft.put("more", new byte[1_000]))).isEmpty();
+        large.put("k", 14, FOURTEENTH);
+        assertThat(large.write(Draft.put("more", new byte[FOURTEENTH]))).contains("the member small");
+        assertThat(ignoring.write(Draft.put("more", new byte[FOURTEENTH]))).isEmpty();
         small.isAbsent = true;
         run(6);
         large.put("later", 1, 1_000);
@@ -258,20 +261,9 @@ class MemoryShortageTest {
         writer.put("k", 20, 1_000);
 
         assertThat(full.write(Draft.put("more", new byte[1])))
-                .contains("this node has a capacity of " + SMALL, "its disk is too full")
+                .as("the memory at which these keys fill the disk")
+                .contains("this node has a capacity of 16162", "its disk is too full")
                 .doesNotContain("heap");
-    }
-
-    @Test
-    void a_member_whose_capacity_can_be_that_of_its_disk_causes_only_a_warning() {
-        Node writer = new Node("writer", LARGE);
-        new Node("old", SMALL).software = "0.3.0";
-        run(6);
-
-        writer.put("k", 20, 1_000);
-        run(20);
-
-        assertThat(writer.warnings).singleElement().asString().contains("exceeds the capacity of old;");
     }
 
     private Node startLargeMembers(int count) {
@@ -288,9 +280,9 @@ class MemoryShortageTest {
         names.forEach(name -> new Node(name, SMALL));
         new Node("absent", LARGE).isAbsent = true;
         Node writer = startLargeMembers(large);
-        writer.put("k", 14, 1_000);
+        writer.put("k", 14, FOURTEENTH);
 
-        String refusal = writer.write(Draft.put("more", new byte[1_000]));
+        String refusal = writer.write(Draft.put("more", new byte[FOURTEENTH]));
         run(20);
 
         assertThat(refusal.contains("has a capacity")).isEqualTo(refuses);
@@ -304,11 +296,11 @@ class MemoryShortageTest {
         Node small = new Node("small", SMALL);
         new Node("medium", 3 * SMALL);
         Node writer = startLargeMembers(9);
-        writer.put("k", 42, 1_000);
+        writer.put("k", 42, FOURTEENTH);
         run(12);
 
         assertThat(small.replica.phase().isTooSmall()).isTrue();
-        assertThat(writer.write(Draft.put("more", new byte[1_000]))).contains("the member medium");
+        assertThat(writer.write(Draft.put("more", new byte[FOURTEENTH]))).contains("the member medium");
     }
 
     @ParameterizedTest
@@ -355,24 +347,8 @@ class MemoryShortageTest {
     }
 
     @Test
-    void a_small_member_also_recovers_while_the_cluster_version_allows_no_details() {
-        hasOldVersion = true;
-        Node large = new Node("large", LARGE);
-        large.software = "0.1.0";
-        Node small = new Node("small", SMALL);
-        large.put("k", 100, 1_000);
-        run(200);
-        assertThat(small.replica.isReady()).isFalse();
-        large.delete("k", 95);
-        run(200);
-        assertThat(small.replica.isReady()).isTrue();
-        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(5));
-    }
-
-    @Test
-    void small_members_do_not_rely_on_each_other_while_the_cluster_version_allows_no_details() {
-        hasOldVersion = true;
-        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL).software = "0.3.0 (held at 0.2)");
+    void small_members_do_not_rely_on_each_other() {
+        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
         isPartitioned = true;
         nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
         isPartitioned = false;
@@ -393,7 +369,7 @@ class MemoryShortageTest {
         new Node("small", SMALL);
         new Node("absent", SMALL).isAbsent = true;
         run(6);
-        writer.put("k", 14, 1_000);
+        writer.put("k", 14, FOURTEENTH);
         String refusal = "";
         for (int k = 0; k < 100 && refusal.isEmpty(); k++) {
             refusal = writer.write(Draft.delete("unknown" + k));
@@ -444,27 +420,24 @@ class MemoryShortageTest {
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(100));
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.4.0, 48", "0.5.0 (held at 0.4), 48", "0.5.0, 133"})
-    void small_keys_count_as_in_the_oldest_release_that_a_member_allows(String software, int fitting) {
+    @Test
+    void small_keys_count_with_their_compact_size() {
         Node writer = new Node("writer", LARGE);
-        writer.software = "0.5.0";
-        new Node("other", SMALL).software = software;
+        new Node("other", SMALL);
         run(6);
-        for (int k = 0; k < fitting; k++) {
+        for (int k = 0; k < 133; k++) {
             assertThat(writer.write(Draft.put("k" + (100 + k), new byte[6]))).isEmpty();
         }
         assertThat(writer.write(Draft.put("last", new byte[6]))).contains("the member other has a capacity");
         assertThat(writer.write(Draft.delete("k100"))).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.4.0, 1598", "0.5.0, 1858"})
-    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key(String software, int bytes) {
-        List.of("a", "b").forEach(name -> new Node(name, SMALL).software = software);
+    @Test
+    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key() {
+        List.of("a", "b").forEach(name -> new Node(name, SMALL));
         run(6);
         isPartitioned = true;
-        nodes.forEach(each -> each.put(each.origin.name(), 10, bytes));
+        nodes.forEach(each -> each.put(each.origin.name(), 10, 1_858));
         isPartitioned = false;
         nodes.forEach(Node::deliver);
         run(6);
@@ -476,8 +449,8 @@ class MemoryShortageTest {
         }
     }
 
-    private void startCurrentMembers(int count) {
-        IntStream.range(0, count).forEach(k -> new Node("n" + k, SMALL).software = "0.5.0");
+    private void startSmallMembers(int count) {
+        IntStream.range(0, count).forEach(k -> new Node("n" + k, SMALL));
         run(6);
     }
 
@@ -494,7 +467,7 @@ class MemoryShortageTest {
     @ValueSource(ints = {9, 16})
     void further_writers_leave_room_for_the_deletion_of_all_keys(int eighths) {
         maxMemoryEighths = eighths;
-        startCurrentMembers(6);
+        startSmallMembers(6);
         int count = fill(1);
 
         String refusal = "";
@@ -511,7 +484,7 @@ class MemoryShortageTest {
 
     @Test
     void a_full_map_accepts_a_value_of_the_same_size_with_another_writer_or_a_lifetime() {
-        startCurrentMembers(2);
+        startSmallMembers(2);
         nodes.getLast().put("k", fill(1), 1);
 
         Draft expiring = Draft.put("k0", new byte[1]).with(Lifetime.until(9_000_000));
@@ -520,7 +493,7 @@ class MemoryShortageTest {
 
     @Test
     void only_the_message_of_a_deletion_is_refused() {
-        startCurrentMembers(2);
+        startSmallMembers(2);
         int count = fill(1);
 
         String refusal = "";
@@ -553,7 +526,6 @@ class MemoryShortageTest {
     @ValueSource(longs = {SMALL / 2, LARGE})
     void small_keys_count_with_their_full_size_against_the_disk(long heap) {
         Node node = new Node("node", heap);
-        node.software = "0.5.0";
         node.diskCapacity = SMALL;
         run(6);
 
@@ -631,11 +603,11 @@ class MemoryShortageTest {
             }
         };
         host.start(saved.snapshot(), TestNode.LIMITS);
-        Member own = new Member(TestReplicaHost.SELF, 1, true, 0, false, List.of(), "0.4.0")
+        Member own = new Member(TestReplicaHost.SELF, 1, true, 0, false, List.of(), "0.7.0")
                 .withDetails(Details.NONE.with(Details.TOO_SMALL, wasTooSmall ? MemberCapacities.LOADED : ""));
         Event.StoredLog trimmed = new Event.StoredLog(writer, new Position(5, 0), List.of(), List.of(), List.of());
         host.occurred(new Event.Started(
-                Optional.of(own.origin()), 0, List.of(trimmed), 0, List.of(own), 1, ClusterVersion.V0_3));
+                Optional.of(own.origin()), 0, List.of(trimmed), 0, List.of(own), 1, ClusterVersion.V0_7));
         host.performed(new Effect.Ready(own.origin()));
         assertThat(host.replica.isReady()).isEqualTo(!wasTooSmall);
         assertThat(posted.contains(new Event.DetailChanged(Details.TOO_SMALL, MemberCapacities.LOADED)))
