@@ -149,7 +149,7 @@ public final class CatchUp {
         try {
             switch (SyncMessage.decode(message)) {
                 case SyncMessage.Request request ->
-                    context.send(link, answer(link, request).encode());
+                    context.send(link, answer(request).encode());
                 case SyncMessage.Answer answer -> {
                     contact.answered(link);
                     if (copier.received(link, answer, events)) {
@@ -185,12 +185,10 @@ public final class CatchUp {
         }
     }
 
-    private SyncMessage answer(long link, SyncMessage.Request request) {
-        if (!context.may(Action.ANSWER)) {
-            return new SyncMessage.NotReady(request.number());
-        }
-        SyncMessage.Answer answer = MapSync.answer(request, context.map());
-        return contact.isRelease02(link) ? answer.withoutLostRecords() : answer;
+    private SyncMessage answer(SyncMessage.Request request) {
+        return context.may(Action.ANSWER)
+                ? MapSync.answer(request, context.map())
+                : new SyncMessage.NotReady(request.number());
     }
 
     /// Completes a copy that has waited for records.

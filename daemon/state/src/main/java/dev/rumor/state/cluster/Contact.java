@@ -2,9 +2,7 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterNotes.Synchronised;
@@ -30,7 +28,7 @@ public final class Contact {
     /// After a crash, the time out of contact can be too long by this much.
     private static final long SAVE_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    /// No request has the number 0, so release 0.2 ignores this message.
+    /// No request has the number 0.
     private static final SyncMessage.NotReady UNSYNCHRONISED = new SyncMessage.NotReady(0);
 
     private enum State {
@@ -48,9 +46,6 @@ public final class Contact {
     private final Members members;
     private final ReturningValues returning;
     private final Map<Long, String> links;
-
-    /// The links to newer releases than 0.2.
-    private final Set<Long> newer = new TreeSet<>();
 
     /// The members that this node knew when it requested the current copy.
     private final Set<String> knownAtRequest = new TreeSet<>();
@@ -134,21 +129,12 @@ public final class Contact {
 
     public void eventOccurred(Event event) {
         switch (event) {
-            case Event.Received(long link, Message.Hello hello) -> {
-                if (ClusterVersion.V0_2.isBefore(ClusterVersion.supportedBy(hello.software()))) {
-                    newer.add(link);
-                }
-            }
             case Event.Received(long _, Refusal refusal) -> refused(refusal);
             case Event.SeedsReached(var names) -> seeds = names;
             case Event.Disconnected(long link) -> unlinked(link);
             case Event.Started started -> start(started);
             default -> {}
         }
-    }
-
-    boolean isRelease02(long link) {
-        return !newer.contains(link);
     }
 
     void linked(long link, String member) {
@@ -158,11 +144,7 @@ public final class Contact {
         } else if (saved.synchronised() != note()) {
             save(); // the member list does not show this, for example after the node has left
         }
-        if (newer.contains(link)) {
-            clock.linked(link, member);
-        } else if (clock.correction() == 0) {
-            clock.trustOwnTime();
-        }
+        clock.linked(link, member);
     }
 
     void received(long link, SyncMessage.Time time) {
@@ -175,7 +157,6 @@ public final class Contact {
     }
 
     private void unlinked(long link) {
-        newer.remove(link);
         clock.unlinked(link);
         String member = links.remove(link);
         if (member != null) {
@@ -233,7 +214,7 @@ public final class Contact {
     /// A member that was new when it connected can have synchronised since, so this is not a new cluster.
     void answered(long link) {
         String member = links.get(link);
-        if (member != null && newer.contains(link)) {
+        if (member != null) {
             unsynchronised.remove(member);
         }
     }
@@ -249,16 +230,11 @@ public final class Contact {
         return links.values().stream().anyMatch(knownAtRequest::contains);
     }
 
-    /// Only a synchronised member answers. Release 0.2 also answers if it has never reached its seeds, so it counts
-    /// only if it knows a third member.
+    /// Only a synchronised member answers.
     void copiedFrom(long link) {
         String member = links.get(link);
         if (member != null && knownAtRequest.contains(member)) {
-            if (!newer.contains(link) && knownAtRequest.size() < 3) {
-                unsynchronised.add(member);
-            } else {
-                synchronise();
-            }
+            synchronise();
         }
     }
 

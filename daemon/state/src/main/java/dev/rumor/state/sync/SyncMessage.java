@@ -46,15 +46,10 @@ public sealed interface SyncMessage {
         private Answer with(Horizon horizon) {
             return new Answer(number, progress.with(horizon), contents, differing);
         }
-
-        /// The part that release 0.2 can decode.
-        public Answer withoutLostRecords() {
-            return progress == null ? this : new Answer(number, progress.with(LostRecords.NONE), contents, differing);
-        }
     }
 
     /// The sender asks for the buckets of [Deletions] that differ. Only a map that [has some][MapProgress#hasDeletions]
-    /// gets this message, so no earlier release does.
+    /// gets this message.
     ///
     /// @param first the index of the first bucket to compare
     /// @param hashes those of the sender's buckets that are not empty
@@ -68,15 +63,15 @@ public sealed interface SyncMessage {
     /// The sender still copies the map of another member.
     record NotReady(long number) implements SyncMessage {}
 
-    /// The clock of the sender. Release 0.2 does not know this message.
+    /// The clock of the sender.
     ///
     /// @param number the monotonic clock of the member that asks, which the answer repeats
     /// @param correctionMillis see [ClusterClock]
-    /// @param floorMillis see `TimestampFloor`; releases before 0.5 ignore these last bytes, and their floor is 0
+    /// @param floorMillis see `TimestampFloor`
     record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis, long floorMillis)
             implements SyncMessage {}
 
-    /// A member that is too small wants to trim its logs up to these positions. Needs the cluster version 0.5.
+    /// A member that is too small wants to trim its logs up to these positions.
     ///
     /// @param path the link on which each forwarding member has received the request
     /// @param needsDisk false if the map of an ephemeral member is enough
@@ -157,7 +152,7 @@ public sealed interface SyncMessage {
         if (this instanceof Answer answer
                 && answer.progress() != null
                 && answer.progress().hasDeletions()) {
-            answer.progress().horizon().encode(encoder); // earlier releases ignore further bytes
+            answer.progress().horizon().encode(encoder);
         }
         return encoder.toBytes();
     }
@@ -166,8 +161,7 @@ public sealed interface SyncMessage {
         encoder.list(ranges, each -> encoder.text(each.from()).text(each.to()).fixed(each.hash()));
     }
 
-    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1.
-    /// A cluster that contains it forgets no origins.
+    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records.
     private static int progressKind(MapProgress progress) {
         if (progress == null) {
             return 0;
@@ -207,12 +201,7 @@ public sealed interface SyncMessage {
             case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
             case 3 -> new NotReady(number);
             case 4, 5 ->
-                new Time(
-                        number,
-                        kind == 5,
-                        decodeMillis(decoder),
-                        decodeMillis(decoder),
-                        decoder.hasMore() ? decodeMillis(decoder) : 0);
+                new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder), decodeMillis(decoder));
             case 10 ->
                 new SaveRequest(
                         number,
