@@ -6,7 +6,6 @@ import dev.rumor.client.security.AccessStatement;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
 import dev.rumor.state.deletions.Bucket;
@@ -180,7 +179,6 @@ final class RestoredStore implements BackupFile.Visitor {
 
     /// Only a stored map can encode its head.
     private StoredMap.Head head() {
-        positions.setClusterVersion(ClusterVersion.V0_7);
         StoredMap withoutEntries = new StoredMap(new MemoryRowStore());
         withoutEntries.write(positions.snapshot(), UnsavedKeys.all(), applied);
         return withoutEntries.read(any -> {}).orElseThrow();

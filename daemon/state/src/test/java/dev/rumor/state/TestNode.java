@@ -170,8 +170,12 @@ public final class TestNode {
                 : sync.received((SyncMessage.Answer) answer, events);
     }
 
+    /// All nodes have the same clock.
     public static SyncMessage answer(byte[] request, StateMap map) throws InvalidStateException {
         SyncMessage decoded = SyncMessage.decode(request);
+        if (decoded instanceof SyncMessage.Time time) {
+            return new SyncMessage.Time(time.number(), true, time.wallMillis(), 0, 0);
+        }
         return decoded instanceof SyncMessage.DeletionsRequest deletions
                 ? DeletionSync.answer(deletions, map.deletions())
                 : MapSync.answer((SyncMessage.Request) decoded, map);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 ///
 /// A record that cannot be decoded never counts as applied, and its log stops there. Otherwise, a member that can
 /// decode it would conclude from this map that its keys were deleted, see [StateMap#merge]. Only a record that no
-/// release can decode is skipped, as release 0.2 has done.
+/// release can decode is skipped.
 ///
 /// A log also stops at a record for which the map has no memory, see [MemoryShortage].
 ///

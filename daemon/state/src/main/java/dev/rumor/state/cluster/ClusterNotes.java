@@ -198,7 +198,7 @@ public record ClusterNotes(
         encoder.list(origins, encoder::origin);
         encoder.attributes(Attributes.NONE).fixed(reachedMillis);
         boolean hasWarnings = !warnings.equals(DeletionWarnings.Saved.NONE);
-        if (!unread.isEmpty() || leadEndMillis != 0 || hasWarnings) { // earlier releases ignore further bytes
+        if (!unread.isEmpty() || leadEndMillis != 0 || hasWarnings) {
             encodeNumbers(unread, encoder);
         }
         if (leadEndMillis != 0 || hasWarnings) {

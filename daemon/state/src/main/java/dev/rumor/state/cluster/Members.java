@@ -6,7 +6,6 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaContext;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.WriterState;
@@ -86,8 +85,7 @@ public final class Members {
     /// The former members that have neither a log nor one of the newest removals.
     public Set<Origin> expired(Status status) {
         Set<Origin> expired = new TreeSet<>();
-        if (removals.size() >= context.options().keptRemovals()
-                && !status.clusterVersion().isBefore(Format.TAGGED.clusterVersion)) {
+        if (removals.size() >= context.options().keptRemovals()) {
             expired.addAll(map.lifetimes().completeOrigins());
             // This map can have forgotten an origin before another member listed it.
             map.retiredOrigins().ends().keySet().stream()
@@ -140,7 +138,6 @@ public final class Members {
     public List<StateEvent> update(Status status) {
         dropOldRemovals();
         TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
-        map.setClusterVersion(status.clusterVersion());
         Map<Origin, WriterState> presences = new LinkedHashMap<>();
         for (MemberStatus each : status.members()) {
             boolean isHidden = isHidden(each);

@@ -6,7 +6,6 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecordId;
@@ -44,7 +43,7 @@ public final class Retirement {
     ///
     /// @param expired see [Members#expired]
     public static List<Draft> nextWrites(StateMap map, Status status, Set<Origin> expired) {
-        if (status.clusterVersion().isBefore(Format.TAGGED.clusterVersion) || !isResponsible(status)) {
+        if (!isResponsible(status)) {
             return List.of();
         }
         Map<Origin, LogStatus> logs = new LinkedHashMap<>();

@@ -11,7 +11,6 @@ import dev.rumor.state.apply.OwnRecords;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Preparation;
@@ -163,7 +162,7 @@ public final class ReturningValues {
     public List<Draft> afterReadmissions(Status status) {
         List<Draft> drafts = new ArrayList<>();
         Origin own = status.origin();
-        if (own == null || status.clusterVersion().isBefore(Format.TAGGED.clusterVersion)) {
+        if (own == null) {
             return drafts;
         }
         readmitted.forEach(member -> drafts.add(Draft.put(noticeKey(member), new byte[0])));
@@ -172,7 +171,7 @@ public final class ReturningValues {
         if (notice != null) {
             context.map().whileUpValues(own).stream()
                     .filter(entry -> entry.version().compareTo(notice.version()) < 0)
-                    .forEach(entry -> drafts.add(Draft.repeat(entry, status.clusterVersion())));
+                    .forEach(entry -> drafts.add(Draft.repeat(entry)));
         }
         return drafts;
     }
@@ -201,9 +200,7 @@ public final class ReturningValues {
         origins.removeIf(origin -> !origin.equals(own)
                 && !follower.isBehind(origin)
                 && context.map().whileUpValues(origin).isEmpty());
-        return waiting(own).stream()
-                .map(entry -> Draft.repeat(entry, context.status().clusterVersion()))
-                .toList();
+        return waiting(own).stream().map(Draft::repeat).toList();
     }
 
     /// The values that this node has yet to write again. No other map has them.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The rows of the [Deletions]: one for each bucket, and a summary with the horizon and the hash of the buckets. They
-/// are among the notes, where release 0.4 ignores and keeps them.
+/// are among the notes.
 public record StoredDeletions(RowStore rows) {
 
     private static final String SUMMARY = "deletions";

@@ -1,7 +1,5 @@
 package dev.rumor.state.entry;
 
-import dev.rumor.protocol.version.ClusterVersion;
-
 /// A change that a client requests.
 ///
 /// @param value the new value; null to delete the key
@@ -17,17 +15,16 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
     }
 
     /// Writes the value of this entry again, or deletes its key again.
-    public static Draft repeat(KeyEntry entry, ClusterVersion version) {
+    public static Draft repeat(KeyEntry entry) {
         return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes())
-                .inPlaceOf(Rank.of(entry), version);
+                .inPlaceOf(Rank.of(entry));
     }
 
     /// Lets a repeated write keep the rank of the original, so that it loses against a later write or deletion that has
     /// not arrived yet. An owned entry has no other writer.
-    public Draft inPlaceOf(Rank original, ClusterVersion version) {
+    public Draft inPlaceOf(Rank original) {
         Attributes ranked = attributes.withRank(original);
-        boolean isPossible = !version.isBefore(ClusterVersion.V0_5)
-                && ranked.findProblemWith(Attributes.NONE).isEmpty();
+        boolean isPossible = ranked.findProblemWith(Attributes.NONE).isEmpty();
         return isPossible && !SystemKeys.isOwned(key) ? with(ranked) : this;
     }
 

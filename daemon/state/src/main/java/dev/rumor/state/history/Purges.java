@@ -27,7 +27,7 @@ public record Purges(Entries byKey, long newest) {
 
     private static final String PREFIX = SystemKeys.of(NAMES);
 
-    /// A flag of the entry, which release 0.3 ignores.
+    /// A flag of the entry.
     private static final long DELETES_BROADCASTS = 1;
 
     /// The value is the timestamp of the write that remains, or 0, followed by the key.

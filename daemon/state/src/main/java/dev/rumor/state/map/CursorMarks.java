@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Adds numbers to a cursor in a way that release 0.2 ignores. A mark looks like an origin of which the reader has
+/// Adds numbers to a cursor. A mark looks like an origin of which the reader has
 /// received no record. Its name consists of `_.`, a letter for its kind, and the numbers in base 36, separated by
 /// dots.
 @NullMarked

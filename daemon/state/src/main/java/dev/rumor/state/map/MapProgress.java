@@ -23,7 +23,7 @@ public record MapProgress(
         horizon = horizon.min(Horizon.at(removedTimestamp));
     }
 
-    /// For a map that keeps nothing of a removed tombstone, like those of the releases before 0.5.
+    /// Assumes that the map knows no deletion of a removed tombstone.
     public MapProgress(
             SortedMap<Origin, OriginProgress> origins,
             long removedTimestamp,

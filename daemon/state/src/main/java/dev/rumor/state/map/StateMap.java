@@ -3,13 +3,11 @@ package dev.rumor.state.map;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.deletions.Bucket;
 import dev.rumor.state.deletions.Deletion;
 import dev.rumor.state.deletions.Deletions;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Entries;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.StateEvent;
@@ -233,7 +231,7 @@ public final class StateMap implements CopyTarget {
     public boolean takeMissedValue() {
         boolean taken = hasMissedValue;
         hasMissedValue = false;
-        return taken && unlogged.isSaved;
+        return taken;
     }
 
     /// Whether a copy has passed the records of deleted and forgotten keys since the last call. No event shows them.
@@ -507,10 +505,6 @@ public final class StateMap implements CopyTarget {
         return retired;
     }
 
-    public void setClusterVersion(ClusterVersion version) {
-        unlogged.isSaved = !version.isBefore(Format.TAGGED.clusterVersion);
-    }
-
     // --- tombstones
 
     /// Another member has removed its tombstones up to this timestamp, and each comparison differs until this map does
@@ -661,9 +655,7 @@ public final class StateMap implements CopyTarget {
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     @Override
     public void advance(MapProgress other) {
-        // At the cluster version 0.2, the other map may not know its lost records.
-        LostRecords lost = unlogged.isSaved ? unlogged.lost.withoutApplied(other) : unlogged.lost;
-        unlogged.lost = lost.with(other.lost(), this::applied);
+        unlogged.lost = unlogged.lost.withoutApplied(other).with(other.lost(), this::applied);
         List<Origin> missed = other.origins().keySet().stream()
                 .filter(origin -> other.of(origin).removed() > applied(origin))
                 .toList();

@@ -52,9 +52,6 @@ final class UnloggedChanges {
 
     List<Branch> branches = List.of();
 
-    /// Whether the cluster version allows a snapshot that contains these fields.
-    boolean isSaved;
-
     UnloggedChanges copy() {
         UnloggedChanges copy = new UnloggedChanges();
         copy.forgottenExpiry = forgottenExpiry;
@@ -67,7 +64,6 @@ final class UnloggedChanges {
         copy.forgottenRepair = forgottenRepair;
         copy.ahead.putAll(ahead);
         copy.branches = branches;
-        copy.isSaved = isSaved;
         return copy;
     }
 
@@ -243,9 +239,9 @@ final class UnloggedChanges {
 
     // --- encoding
 
-    /// Empty if the snapshot needs no fields, or must not have them.
+    /// Empty if the snapshot needs no fields.
     byte[] encode(MapProgress progress) {
-        if (!isSaved || progress.removedTimestamp() == 0 && lastRepair == 0 && lost.isEmpty()) {
+        if (progress.removedTimestamp() == 0 && lastRepair == 0 && lost.isEmpty()) {
             return new byte[0];
         }
         Encoder encoder = new Encoder()
@@ -273,7 +269,6 @@ final class UnloggedChanges {
             changes.recordsMoved(decoder.timestamp());
             changes.lost = decoder.hasMore() ? LostRecords.decode(decoder) : LostRecords.NONE;
             changes.late = decoder.hasMore() ? LateWrites.decode(decoder) : LateWrites.NONE;
-            changes.isSaved = true;
         }
         return changes;
     }

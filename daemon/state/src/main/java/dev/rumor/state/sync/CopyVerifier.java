@@ -1,7 +1,6 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
@@ -85,9 +84,7 @@ public final class CopyVerifier {
         findWritesWithoutRecord(reported);
         concurrent.received(reported);
         takeOwnTimestamp(reported);
-        if (!context.status().clusterVersion().isBefore(ClusterVersion.V0_5)) {
-            map.followRemovals(reported.progress().removedTimestamp());
-        }
+        map.followRemovals(reported.progress().removedTimestamp());
         unconfirmed.received(reported, map, context.nanos());
         needsAnotherMap = reported.differs();
         lacksDeletions &= needsAnotherMap;
@@ -187,7 +184,6 @@ public final class CopyVerifier {
     /// must be certain to lose against one.
     private boolean willNotGet(ReportedMap reported, KeyEntry value, Set<Origin> members) {
         return !value.isTombstone()
-                && !context.status().clusterVersion().isBefore(ClusterVersion.V0_5)
                 && Rank.of(value).timestamp() > reported.progress().horizon().any()
                 && (value.lifetime().isWhileUp() || !reported.deletions().covers(value))
                 && (reported.progress().includes(value.version()) || !members.contains(value.writer()));
@@ -216,17 +212,15 @@ public final class CopyVerifier {
         List<Draft> drafts = lost.stream()
                 .distinct()
                 .filter(entry -> isCurrent(entry) && (!entry.lifetime().isWhileUp() || endsReportedValue(entry)))
-                .map(entry -> repeat(entry, context.status().clusterVersion()))
+                .map(CopyVerifier::repeat)
                 .collect(Collectors.toCollection(ArrayList::new));
         lost.clear();
         drafts.addAll(unconfirmed.takeDrafts(context));
         return drafts;
     }
 
-    private static Draft repeat(KeyEntry entry, ClusterVersion version) {
-        return entry.lifetime().isWhileUp()
-                ? Draft.delete(entry.key()).inPlaceOf(Rank.of(entry), version)
-                : Draft.repeat(entry, version);
+    private static Draft repeat(KeyEntry entry) {
+        return entry.lifetime().isWhileUp() ? Draft.delete(entry.key()).inPlaceOf(Rank.of(entry)) : Draft.repeat(entry);
     }
 
     /// If the writer of a lost while-up value has lost it too, nobody can repeat or confirm it. The writer needs no

@@ -60,8 +60,7 @@ final class UnconfirmedDeletions {
     List<Draft> takeDrafts(ReplicaContext context) {
         List<Draft> drafts = due.entrySet().stream()
                 .filter(each -> context.map().find(each.getKey()) == null)
-                .map(each -> Draft.delete(each.getKey())
-                        .inPlaceOf(each.getValue(), context.status().clusterVersion()))
+                .map(each -> Draft.delete(each.getKey()).inPlaceOf(each.getValue()))
                 .toList();
         due.clear();
         return drafts;

@@ -6,7 +6,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.entry.Draft;
@@ -34,7 +33,6 @@ class RetirementTest {
     private final TestNode b = new TestNode("b");
     private final List<TestNode> writers = new ArrayList<>();
     private final Set<Origin> expired = new TreeSet<>();
-    private ClusterVersion version = ClusterVersion.V0_3;
     private boolean isCommitted = true;
 
     private void addWriters(int count, TestNode... receivers) {
@@ -61,9 +59,7 @@ class RetirementTest {
                 List.of(new Status.LogStatus(
                         node.origin, Position.START, new Position(last, 1), isCommitted ? last : 0)),
                 0,
-                0,
-                version,
-                List.of());
+                0);
         Retirement.nextWrites(node.map, status, expired).forEach(node::write);
     }
 
@@ -163,14 +159,6 @@ class RetirementTest {
             watcher.assertResumesAt(b.map);
         }
         assertThat(cursorParts(b)).isLessThan(Retirement.ORIGINS_PER_LIST);
-    }
-
-    @Test
-    void a_cluster_with_release_0_2_gets_no_lists() {
-        version = ClusterVersion.V0_2;
-        addWriters(16, a);
-        retire(a);
-        assertThat(a.log).isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.entry.Draft;
@@ -176,15 +175,13 @@ public class CursorTest {
     }
 
     @Test
-    void changed_values_with_a_lifetime_need_no_reset_after_a_restart_in_version_0_3() throws InvalidStateException {
+    void changed_values_with_a_lifetime_need_no_reset_after_a_restart() throws InvalidStateException {
         a.write(put("long", Lifetime.until(9_000)));
         a.delete("other");
         a.removeTombstones();
         Watcher watcher = Watcher.of(a.map);
         a.write(put("new", Lifetime.until(6_000)));
-        assertThat(a.map.snapshot().unlogged().encode(a.map.progress())).isEmpty();
 
-        a.map.setClusterVersion(ClusterVersion.V0_3);
         watcher.assertResumesAt(restart(restart(a.map)));
         a.map.expire(ExpiryTime.confirmed(9_000));
         a.removeTombstones();
@@ -279,7 +276,6 @@ public class CursorTest {
 
     @Test
     void a_repair_that_a_restart_has_forgotten_needs_a_reset() throws InvalidStateException {
-        b.map.setClusterVersion(ClusterVersion.V0_3);
         b.receive(a.put("k", "1"));
         b.map.skip(a.origin, a.put("k", "2").id().number());
         Watcher watcher = Watcher.of(b.map);

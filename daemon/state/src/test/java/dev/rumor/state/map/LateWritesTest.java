@@ -2,7 +2,6 @@ package dev.rumor.state.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.InvalidStateException;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +16,6 @@ class LateWritesTest {
     @BeforeEach
     void receiveALateWrite() {
         TestNode.Logged late = new TestNode("c").put("k", "late");
-        member.map.setClusterVersion(ClusterVersion.V0_3);
         member.now += 1_000;
         absent.receive(member.put("k", "deleted"), late);
         member.delete("k");

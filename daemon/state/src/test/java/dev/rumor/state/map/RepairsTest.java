@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.OriginProgress;
@@ -20,9 +19,7 @@ class RepairsTest {
     private final TestNode b = new TestNode("b");
     private final TestNode c = new TestNode("c");
 
-    RepairsTest() {
-        b.map.setClusterVersion(ClusterVersion.V0_3);
-    }
+    RepairsTest() {}
 
     private static Branch branchAt(TestNode.Logged first) {
         return new Branch(first.id().origin(), new Position(first.id().number(), 7));

@@ -8,7 +8,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
@@ -46,7 +45,6 @@ class CopyVerifierTest {
     private final List<StateRecord> appended = new ArrayList<>();
     private LoggedRecord untrimmed;
     private TestNode loading;
-    private ClusterVersion version = ClusterVersion.V0_2;
     private boolean isNew;
     private long nanos;
 
@@ -83,7 +81,7 @@ class CopyVerifierTest {
                     .map(node -> new Member(node.origin, 1, node != victim || !isNew, 0, false, List.of("host:1"), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
-            return new Status(victim.origin, true, all, List.of(), 0, 0, version, List.of());
+            return new Status(victim.origin, true, all, List.of(), 0, 0);
         }
 
         @Override
@@ -375,7 +373,6 @@ class CopyVerifierTest {
 
     @Test
     void itAlsoDoesSoIfAllButOneMemberWaitForTheWrite() {
-        version = ClusterVersion.V0_5;
         writer.put("key", "newer");
         victim.receiveAll(writer);
         honest.map.skip(writer.origin, writer.map.applied(writer.origin));

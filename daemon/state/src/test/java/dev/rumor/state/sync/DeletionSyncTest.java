@@ -2,7 +2,6 @@ package dev.rumor.state.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Lifetime;
@@ -111,7 +110,7 @@ class DeletionSyncTest {
     void the_writer_of_a_repeated_while_up_value_accepts_its_copied_deletion() {
         absent.map.lifetimes().keepValues(_ -> true);
         absent.now += 2_000;
-        absent.write(Draft.repeat(absent.map.find("k"), ClusterVersion.V0_5).with(Lifetime.WHILE_UP));
+        absent.write(Draft.repeat(absent.map.find("k")).with(Lifetime.WHILE_UP));
         joining.receiveAll(absent);
         joining.syncFrom(member);
 

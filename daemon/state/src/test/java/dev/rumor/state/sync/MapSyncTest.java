@@ -3,7 +3,6 @@ package dev.rumor.state.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.map.CursorTest;
@@ -223,13 +222,11 @@ class MapSyncTest {
     void a_map_that_has_given_up_a_record_does_not_delete_its_value() throws InvalidStateException {
         TestNode holder = new TestNode("holder");
         TestNode other = new TestNode("other");
-        other.map.setClusterVersion(ClusterVersion.V0_3);
         other.map.giveUp(holder.origin, holder.put("kept", "1").id().number());
         other.now += 1;
         other.delete("unrelated");
         other.removeTombstones();
         TestNode newcomer = new TestNode("newcomer");
-        newcomer.map.setClusterVersion(ClusterVersion.V0_3);
         TestNode.sync(newcomer.map, CursorTest.restart(other.map), newcomer.events);
 
         holder.syncFrom(newcomer);
