@@ -15,7 +15,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.protocol.query.Question;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.security.KnownClients;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.security.StatementIndex;
@@ -112,10 +111,12 @@ public final class ClusterAccess {
     }
 
     /// Call this method after the node has started, and before it accepts connections.
-    public void start() {
+    ///
+    /// @param hadNoGrants whether a release without grants has written the data directory
+    public void start(boolean hadNoGrants) {
         if (isAlone() && !host.hasKeys().getAsBoolean()) {
             isSettled = false; // a cluster of its own has got seeds
-        } else if (!isAlone() && !hadFile && isOldCluster()) {
+        } else if (!isAlone() && !hadFile && hadNoGrants) {
             isSettled = true; // an upgraded member has missed no id
         }
         isReady = isSettled || hadFile && host.hasKeys().getAsBoolean() || hasNothingToCopy();
@@ -194,19 +195,13 @@ public final class ClusterAccess {
 
     /// Whether this node has found its cluster, and knows that no member can give it statements.
     private boolean hasNothingToCopy() {
-        return !sync.knowsOfReadyMember()
-                && host.hasKeys().getAsBoolean()
-                && (sync.hasHeardAll() || isAlone() || isOldCluster());
+        return !sync.knowsOfReadyMember() && host.hasKeys().getAsBoolean() && (sync.hasHeardAll() || isAlone());
     }
 
     private boolean isAlone() {
         return host.status().get().members().stream()
                 .allMatch(each ->
                         each.member().name().equals(host.queries().self().name()));
-    }
-
-    private boolean isOldCluster() {
-        return host.status().get().clusterVersion().isBefore(ClusterVersion.V0_5);
     }
 
     private final class ForSync implements StatementSync.Owner {

@@ -27,8 +27,8 @@ final class StatedAdmins {
                 : keys.stream().map(StatedAdmins::id).sorted().limit(MAX_ADMINS).collect(Collectors.joining(","));
     }
 
-    /// A member states no admins before release 0.7, or at the cluster version 0.2. The access file of this node then
-    /// decides, because scripts rely on the success of such an eviction.
+    /// The stored entry of an absent member can be from a release that states no admins. The access file of this node
+    /// then decides, because scripts rely on the success of such an eviction.
     static boolean includes(Member member, String key, KnownClients own) {
         String stated = member.details().get(Details.ADMINS);
         return stated.isEmpty()

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// The content of the file with the statements. Earlier releases ignore it.
+/// The content of the file with the statements.
 ///
 /// ```
 /// file = version:1 settled:1 count:4 clusterId* count:4 statement* crc32c:4

@@ -11,8 +11,8 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.query.MemberQueries;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.storage.migration.FormerRelease;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -28,6 +28,7 @@ final class AccessFeature implements NodeFeature {
     private final ClusterAccess access;
     private final RevokedMembers revoked;
     private boolean hasNodeStarted;
+    private boolean hadNoGrants;
     private @Nullable Future<?> checks;
 
     AccessFeature(
@@ -52,7 +53,7 @@ final class AccessFeature implements NodeFeature {
 
     @Override
     public void start() {
-        access.start();
+        access.start(hadNoGrants);
         revoked.start();
         security.onReload(() -> host.tryPost(() -> {
             access.filesChanged();
@@ -72,9 +73,7 @@ final class AccessFeature implements NodeFeature {
 
     @Override
     public void linked(long link, String member) {
-        if (host.node().knownMembers().orElseThrow().supports(link, ClusterVersion.V0_5)) {
-            access.linked(link, member);
-        }
+        access.linked(link, member);
     }
 
     @Override
@@ -82,8 +81,9 @@ final class AccessFeature implements NodeFeature {
         if (hasNodeStarted) {
             access.eventHandled(event);
             revoked.effectsPerformed(effects);
-        } else {
-            hasNodeStarted = event instanceof Event.Started;
+        } else if (event instanceof Event.Started started) {
+            hasNodeStarted = true;
+            hadNoGrants = FormerRelease.hadNoGrants(started);
         }
     }
 

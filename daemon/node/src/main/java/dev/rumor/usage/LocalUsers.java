@@ -7,11 +7,10 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.text.ManifestKey;
 import dev.rumor.keys.watch.ShownKeys;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.usage.Use;
 import dev.rumor.storage.Disk;
+import dev.rumor.storage.migration.FormerRelease;
 import dev.rumor.wire.questions.ForgetCodec;
 import dev.rumor.wire.questions.UsageCodec;
 import java.nio.file.Path;
@@ -69,18 +68,10 @@ public final class LocalUsers {
     public void load(Path directory, Event.Started started, boolean hasKeys, Logger log) {
         UsageFile saved = new UsageFile(Disk.of(directory), table, log);
         if (started.origin().isPresent() || hasKeys) {
-            saved.load(wasOlderRelease(started));
+            saved.load(FormerRelease.hadNoUsage(started));
         }
         file = Optional.of(saved);
         table.setListener(() -> saved.save(UsageFormat.State.GROWING));
-    }
-
-    /// An older release leaves the file untouched, but puts its version into the member list.
-    private static boolean wasOlderRelease(Event.Started started) {
-        return started.entries().stream()
-                .anyMatch(entry -> entry instanceof Member member
-                        && started.origin().equals(Optional.of(member.origin()))
-                        && MemberQueries.isTooOld(member));
     }
 
     public void start(ScheduledExecutorService loop) {

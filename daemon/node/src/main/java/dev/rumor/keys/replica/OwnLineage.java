@@ -4,7 +4,6 @@ import dev.rumor.host.feature.HostedLineage;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.links.KnownMembers;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.RestoreMark;
 import dev.rumor.wire.peers.Lineage;
@@ -19,8 +18,6 @@ import org.slf4j.Logger;
 /// on both sides of a restore lead it to only one of them. Runs on the node's event loop.
 @NullMarked
 public final class OwnLineage implements HostedLineage {
-
-    private static final ClusterVersion FIRST_RELEASE = new ClusterVersion(0, 5);
 
     private final Optional<Path> directory;
     private final String mergedRestore;
@@ -52,10 +49,6 @@ public final class OwnLineage implements HostedLineage {
 
     @Override
     public Lineage current(KnownMembers known) {
-        // A node can learn of a member through an empty peer, and an earlier release would accept it from any side.
-        if (!hasChosen && known.hasOtherMemberBefore(FIRST_RELEASE)) {
-            choose();
-        }
         boolean isFree = isEmpty() || !hasChosen && known.isAlone();
         return new Lineage(mark.millis(), founder(known), isFree ? 0 : joinedMillis(known), isEmpty(), mergedRestore);
     }

@@ -10,7 +10,6 @@ import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -22,6 +21,7 @@ import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.storage.migration.FormerRelease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +34,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,7 @@ public final class OwnedEntries {
     /// The calls run on the event loop, and begin when the map has the values of the cluster or is too small.
     public interface Observer {
 
-        /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
+        /// Precedes the first entries, and follows changes of the members or their absence.
         ///
         /// @param isCurrent false shortly after the start, until the node knows the absent members
         void membersChanged(Status status, boolean isCurrent);
@@ -116,17 +115,10 @@ public final class OwnedEntries {
         this.loop = loop;
         this.undecodable = new UndecodableEntries(replica, node);
         this.startDelay = new StartDelay(() -> !node.isLivenessKnown(), loop, this::reportMembers);
-        this.olderReleaseStopped = started.entries().stream()
-                .filter(entry -> started.origin().equals(Optional.of(entry.origin())))
-                .flatMap(entry -> entry instanceof Member own ? Stream.of(own) : Stream.empty())
-                .filter(own -> ClusterVersion.supportedBy(own.software()).isBefore(ClusterVersion.V0_4))
-                .mapToLong(Member::version)
-                .findAny();
+        this.olderReleaseStopped = FormerRelease.stoppedWithoutEvidence(started);
     }
 
-    /// When the previous process last changed its member entry, which a clean stop does. Empty unless that process had
-    /// a
-    /// release before 0.4.
+    /// See [FormerRelease#stoppedWithoutEvidence].
     public OptionalLong olderReleaseStopped() {
         return olderReleaseStopped;
     }
@@ -222,7 +214,7 @@ public final class OwnedEntries {
         }
         boolean hasChanged = version != membersVersion || event instanceof Event.Disconnected;
         for (Effect effect : effects) {
-            hasChanged |= effect instanceof Effect.Accept || effect instanceof Effect.SaveClusterVersion;
+            hasChanged |= effect instanceof Effect.Accept;
         }
         membersVersion = version;
         if (hasChanged && hasStarted && !isReportScheduled) {
@@ -250,8 +242,8 @@ public final class OwnedEntries {
         Loops.post(loop, () -> node.handle(new Event.HealthChanged(notice)));
     }
 
-    /// Changes entries of this member, and raises the cluster version if necessary. Any thread can call this
-    /// method. The observers receive the changes before the future completes.
+    /// Changes entries of this member. Any thread can call this method. The observers receive the changes before the
+    /// future completes.
     ///
     /// @param member the name of this member
     /// @param changes by path; an empty value deletes the entry
