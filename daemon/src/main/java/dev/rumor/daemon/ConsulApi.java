@@ -67,7 +67,7 @@ final class ConsulApi implements AutoCloseable {
                 HttpApi.hostNames(config, requestedAddress));
     }
 
-    /// Programs for release 0.3 can read an index at one daemon and use it for `cas` at another.
+    /// With local `cas`, a program can read an index at one daemon and use it for `cas` at another.
     private IndexKind indexKind() {
         Optional<IndexKind> chosen = config.find(ConsulSettings.INDEXES);
         if (chosen.isEmpty() && config.get(ConsulSettings.LOCAL_CAS)) {

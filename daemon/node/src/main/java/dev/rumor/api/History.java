@@ -38,8 +38,8 @@ public interface History {
         return revert(revert, skipUnknown, note, wait, step -> {});
     }
 
-    /// Removes all values of a key except the current one from all members. Needs the right `admin` and the
-    /// cluster version 0.3. When the future completes, the store of this node lacks the values. Its log follows.
+    /// Removes all values of a key except the current one from all members. Needs the right `admin`. When the
+    /// future completes, the store of this node lacks the values. Its log follows.
     ///
     /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
     CompletableFuture<Purged> purge(String key, boolean deleteBroadcasts, WriteNote note, Wait wait);

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /// The requests of a [Session] about the rules for values. They fail and are cancelled like those of the session.
 public interface Schemas {
     /// Adds a rule, or replaces the rule with the same pattern, and then checks the existing values. Needs the right
-    /// `admin` and the cluster version 0.4. Fails with `INVALID` if the node cannot use the rule.
+    /// `admin` . Fails with `INVALID` if the node cannot use the rule.
     CompletableFuture<SchemaReport> set(SchemaRule rule, WriteNote note, Wait wait);
 
     /// Returns the rules that can concern keys which the client may get, sorted by pattern.

@@ -53,7 +53,7 @@ public interface Services {
 
     /// Replaces all instances and checks of the previous call, also one before a restart, or changes nothing. Needs
     /// the right `admin`. It does not wait for the cluster: the node publishes the definitions as soon as it has
-    /// synchronised and the cluster version allows it.
+    /// synchronised.
     default CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
         return replaceFromFiles(services, checks, true);
     }
@@ -68,7 +68,7 @@ public interface Services {
     /// @throws NodeException without the right `admin`
     void stopScripts(Set<List<String>> scripts);
 
-    /// Changes an external node, which belongs to no member. Needs the cluster version 0.4, the right `external` for
+    /// Changes an external node, which belongs to no member. Needs the right `external` for
     /// the node, and `register` for each service that the change affects.
     CompletableFuture<Void> registerExternal(ExternalNode.Update update);
 

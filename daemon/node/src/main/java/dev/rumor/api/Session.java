@@ -95,7 +95,7 @@ public interface Session {
         return write(changes, Map.of(), wait);
     }
 
-    /// @param attributes by key. Unless they are empty, they need the cluster version 0.3
+    /// @param attributes by key
     default CompletableFuture<Written> write(
             List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
         return write(changes, attributes, WriteNote.NONE, wait);
@@ -108,7 +108,7 @@ public interface Session {
 
     Schemas schemas();
 
-    /// Needs the right `admin`, security, and the cluster version 0.5.
+    /// Needs the right `admin`, and security.
     ///
     /// @param name a name or an id; empty for all clients
     CompletableFuture<AccessList> listAccess(String name);

@@ -5,12 +5,10 @@ import static dev.rumor.client.Finding.Severity.UNKNOWN;
 import static dev.rumor.client.Finding.Severity.WARNING;
 import static dev.rumor.protocol.query.MemberQueries.canAnswer;
 import static dev.rumor.protocol.query.MemberQueries.hasStopped;
-import static dev.rumor.protocol.query.MemberQueries.isTooOld;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
-import dev.rumor.client.Health;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.ShortList;
 import dev.rumor.host.NodeState;
@@ -105,13 +103,6 @@ final class ClusterFindings {
                 .map(OwnFindings::of)
                 .forEach(findings::add);
         addVersions();
-        // The map also measures the clocks of peers that are too old to answer.
-        state.health().map(Health::clockOffsets).orElse(Map.of()).forEach((name, offset) -> {
-            MemberStatus peer = members.get(name);
-            if (peer != null && isTooOld(peer.member())) {
-                clocks.add(name, offset.toMillis(), 0);
-            }
-        });
         findings.addAll(clocks.findings());
     }
 
@@ -159,8 +150,6 @@ final class ClusterFindings {
                     "start its daemon or repair its network, or remove it with 'rumor evict " + name + "'");
         } else if (isSilent && hasStopped(member)) {
             add(UNKNOWN, "unknown", name, "its daemon has just stopped", "start it again");
-        } else if (isSilent && isTooOld(member)) {
-            add(UNKNOWN, "unknown", name, "its release cannot report problems", "upgrade it to 0.5 or later");
         } else if (isSilent) {
             addSilence(name);
         }
@@ -217,7 +206,7 @@ final class ClusterFindings {
         });
     }
 
-    /// Release 0.2 calls itself 0.1.0.
+    /// The stored entry of an absent member can be from release 0.2, which calls itself 0.1.0.
     private static String release(Member member) {
         Matcher numbers = RELEASE.matcher(member.software());
         return numbers.lookingAt() && !numbers.group().equals("0.1.0") ? numbers.group() : "0.2.0";

@@ -176,7 +176,6 @@ public final class Doctor implements NodeFeature {
                                 .map(each -> AccessFindings.of(host.name(), each, Instant.now()))
                                 .orElse(List.of()))
                 .flatMap(List::stream)
-                .map(each -> asked.hidesDetails() ? each : FindingDetails.hideNewKinds(each))
                 .distinct()
                 .toList();
         List<Finding> findings = own.find(state, asked.overdue(), ofHost);

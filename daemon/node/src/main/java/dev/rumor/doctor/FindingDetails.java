@@ -24,18 +24,8 @@ final class FindingDetails {
 
     /// For a client that is no admin.
     static Finding hide(Finding finding) {
-        return hide(finding, "run 'rumor doctor' with the right 'admin' for the details");
-    }
-
-    /// For a member of release 0.4, which would pass the details of newer kinds to every client.
-    static Finding hideNewKinds(Finding finding) {
-        return finding.kind().equals(HostFiles.SECRET_FILE)
-                ? finding
-                : hide(finding, "run 'rumor doctor' on this host for the details");
-    }
-
-    private static Finding hide(Finding finding, String remedy) {
         String subject = SUBJECTS.get(finding.kind());
+        String remedy = "run 'rumor doctor' with the right 'admin' for the details";
         return subject == null ? finding : with(finding, subject + " needs attention", remedy);
     }
 

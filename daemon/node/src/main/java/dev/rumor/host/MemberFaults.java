@@ -24,7 +24,7 @@ final class MemberFaults {
 
     /// Omits absent members, because their statements are outdated.
     ///
-    /// @param own the details of this node. Its entry lacks them while the cluster version is 0.2
+    /// @param own the details of this node. Its entry can lag behind them
     /// @param clockOffsets how far the clock of each connected member is ahead, in milliseconds
     static List<MemberFault> of(Status status, Details own, Map<String, Long> clockOffsets, long wallMillis) {
         Map<String, MemberFault> faults = new TreeMap<>();

@@ -350,7 +350,7 @@ public final class Rumor implements AutoCloseable {
         return write(changes, "", wait);
     }
 
-    /// Like [#write(List, Wait)], with a message for the history, which needs the cluster version 0.3.
+    /// Like [#write(List, Wait)], with a message for the history.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, String message, Wait wait) {
         requireNonNull(changes, "changes");
         return forApplication(session.write(changes, Map.of(), note(message), requireNonNull(wait, "wait"))

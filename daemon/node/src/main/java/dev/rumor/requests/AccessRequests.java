@@ -21,7 +21,7 @@ record AccessRequests(NodeRequests parts, Principal client) {
         NodeSecurity security = requireAdmin();
         answer.runOnLoop(() -> {
             NodeState state = parts.node().view().state();
-            requireReady(state.status(), security);
+            requireReady(security);
             // A long list would delay the event loop.
             Thread.startVirtualThread(() -> answer.run(_ -> {
                 List<String> ids = security.clusterIds();
@@ -38,9 +38,7 @@ record AccessRequests(NodeRequests parts, Principal client) {
         NodeSecurity security = requireAdmin();
         ClusterAccess access = parts.access().orElseThrow();
         answer.runOnLoop(() -> {
-            if (security.awaitsGrants()) {
-                throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
-            }
+            requireReady(security);
             statements.stream()
                     .filter(each -> each.revokesNode()
                             && security.clients().revocation(each.subject()).isEmpty())
@@ -74,5 +72,11 @@ record AccessRequests(NodeRequests parts, Principal client) {
                             + " start it with --secret-file and --access-file");
         }
         return security;
+    }
+
+    private static void requireReady(NodeSecurity security) {
+        if (security.awaitsGrants()) {
+            throw new NodeException(ErrorCode.NOT_READY, Handshake.NOT_READY);
+        }
     }
 }

@@ -24,7 +24,6 @@ import dev.rumor.keys.history.Authorship;
 import dev.rumor.keys.history.HistoryPager;
 import dev.rumor.keys.history.KeyHistory;
 import dev.rumor.keys.history.RevertPlanner;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
@@ -137,7 +136,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                     skipUnknown,
                     steps,
                     answer,
-                    planned -> begin(revert, new Progress(planned, canMark(), note, wait, steps, answer)));
+                    planned -> begin(revert, new Progress(planned, true, note, wait, steps, answer)));
         });
     }
 
@@ -230,12 +229,6 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
         });
     }
 
-    /// Release 0.2 cannot store the mark, and a revert must also work in its clusters. Runs on the event loop.
-    private boolean canMark() {
-        return Checks.findVersionProblem(keys.parts().node().view().status(), ClusterVersion.V0_3, "a mark")
-                .isEmpty();
-    }
-
     private static Map<String, KeyAttributes> marked(RevertPlanner.Part part) {
         return part.changes().stream()
                 .collect(Collectors.toMap(
@@ -274,11 +267,6 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
                 .filter(rollout -> !rollout.phase().hasEnded()
                         && rollout.values().stream().anyMatch(each -> each.key().equals(key)))
                 .forEach(rollout -> places.add("rollout " + rollout.id()));
-        if (keys.parts().node().view().status().members().stream()
-                .anyMatch(each ->
-                        ClusterVersion.supportedBy(each.member().software()).isBefore(ClusterVersion.V0_4))) {
-            places.add(Purged.OLDER_RELEASE);
-        }
         keys.parts().keys().erase(key).whenComplete((remains, failure) -> {
             if (failure != null) {
                 answer.failed(partial("the purge is stored, but this node may still have the values", failure));

@@ -13,9 +13,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.security.Rights;
-import dev.rumor.client.wire.OlderServices;
 import dev.rumor.keys.history.RequestChanges;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.LocalServices;
 import dev.rumor.services.catalog.PublishedCatalog;
 import java.util.List;
@@ -38,36 +36,8 @@ record ServiceRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
-        return whenReady(() -> checkVersion(service)
-                .thenCompose(_ -> checkNames(service))
-                .thenCompose(_ -> logged(log -> own().register(client.rights(), log, service, others)))
-                .thenCompose(_ -> raiseVersion(service)));
-    }
-
-    /// A member of release 0.3 would answer with a part of the tags, and a proxy would apply a part of its rules.
-    private CompletableFuture<?> checkVersion(ServiceDefinition service) {
-        if (OlderServices.moreTags(service.tags()).isEmpty()) {
-            return CompletableFuture.allOf();
-        }
-        String feature = "an instance with " + OlderServices.MORE_TAGS;
-        Answer<Boolean> answer = new Answer<>(parts.node());
-        answer.runOnLoop(() -> Checks.findVersionProblem(parts.node().view().status(), ClusterVersion.V0_4, feature)
-                .map(problem -> problem.code() == ErrorCode.NOT_READY
-                        ? parts.keys().whyNotReady().orElse(problem)
-                        : problem)
-                .ifPresentOrElse(answer::failed, () -> answer.complete(true)));
-        return answer;
-    }
-
-    /// The record of the instance cannot do this for a lone node, because service files write the same one at 0.3.
-    private CompletableFuture<Void> raiseVersion(ServiceDefinition service) {
-        if (OlderServices.moreTags(service.tags()).isEmpty()) {
-            return CompletableFuture.allOf();
-        }
-        Answer<Boolean> answer = new Answer<>(parts.node());
-        answer.runOnLoop(
-                () -> parts.keys().raiseVersion(ClusterVersion.V0_4, answer.then(_ -> answer.succeeded(true))));
-        return CompletableFuture.allOf(answer);
+        return whenReady(() -> checkNames(service)
+                .thenCompose(_ -> logged(log -> own().register(client.rights(), log, service, others))));
     }
 
     private CompletableFuture<Void> checkNames(ServiceDefinition service) {

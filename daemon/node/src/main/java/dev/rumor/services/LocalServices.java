@@ -9,7 +9,6 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe;
-import dev.rumor.protocol.Status;
 import dev.rumor.services.checks.CheckAttempts;
 import dev.rumor.services.checks.CheckResults;
 import dev.rumor.services.checks.CheckRunner;
@@ -152,18 +151,14 @@ public final class LocalServices {
         return isLoaded;
     }
 
-    void membersChanged(Status status) {
-        requests.update(status);
-    }
-
     private static boolean hasAllDefinitions(Registration entry) {
         return entry.checks().stream()
                 .allMatch(check -> check.definition() != null || check.state().isMaintenance());
     }
 
-    void update(Status status) {
+    void update() {
         runner.results().complete();
-        runUnlessClosed(() -> configured.update(status));
+        runUnlessClosed(configured::update);
     }
 
     void close() {

@@ -176,7 +176,6 @@ public final class ServiceEngine implements NodeFeature {
                 status = current;
                 knowsAbsences = isCurrent;
                 builder.setMembers(current.members());
-                local.membersChanged(current);
             });
         }
 
@@ -225,7 +224,7 @@ public final class ServiceEngine implements NodeFeature {
             if (knowsAbsences) {
                 catalog.open();
             }
-            local.update(current);
+            local.update();
         }
     }
 

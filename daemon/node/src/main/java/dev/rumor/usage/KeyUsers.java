@@ -116,9 +116,6 @@ public final class KeyUsers {
     }
 
     private static HostState whyMissing(Status.MemberStatus status) {
-        if (MemberQueries.canAnswer(status)) {
-            return HostState.SILENT;
-        }
-        return MemberQueries.isTooOld(status.member()) ? HostState.TOO_OLD : HostState.ABSENT;
+        return MemberQueries.canAnswer(status) ? HostState.SILENT : HostState.ABSENT;
     }
 }

@@ -51,9 +51,7 @@ final class ReaderRemoval {
             done.failed(failure(Result.WATCHING, ErrorCode.CONDITION_FAILED, "it is watching the keys; stop it first"));
         } else if (!with(null).isEmpty()) {
             done.failed(failure(
-                    null,
-                    ErrorCode.OUTCOME_UNKNOWN,
-                    "the member is absent, silent or older than release 0.5; try again later, or use --host"));
+                    null, ErrorCode.OUTCOME_UNKNOWN, "the member is absent or silent; try again later, or use --host"));
         } else {
             done.succeeded(with(Result.FORGOTTEN));
         }

@@ -21,7 +21,7 @@ final class UsageFormat {
 
     private static final int VERSION = 1;
 
-    /// Replaces the byte 1 of a prefix if the row covers all keys and is no export. Release 0.4 reads both as true.
+    /// Replaces the byte 1 of a prefix if the row covers all keys and is no export.
     private static final int USES_ALL_KEYS = 2;
 
     /// The state of the table at the time of the write. The ordinal is part of the format.

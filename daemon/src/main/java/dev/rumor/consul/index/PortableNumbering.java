@@ -2,7 +2,7 @@ package dev.rumor.consul.index;
 
 import java.time.Instant;
 
-/// The indexes of release 0.3: a time in the upper 30 bits, and a hash of the content in the lower 23. They need no
+/// Indexes with a time in the upper 30 bits, and a hash of the content in the lower 23. They need no
 /// state, and fit the numbers of JavaScript.
 public enum PortableNumbering implements Numbering {
     INSTANCE;

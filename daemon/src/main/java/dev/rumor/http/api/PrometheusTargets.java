@@ -57,9 +57,6 @@ record PrometheusTargets(Sessions sessions, Address ownAddress) {
     private Optional<Address> listener(CatalogMember member, Session.Overview node) {
         if (member.name().equals(node.status().name())) {
             return Optional.of(ownAddress);
-        } else if (node.versions().cluster().equals("0.2")) {
-            // Members cannot announce an address yet. The hosts of a cluster usually have the same ports.
-            return Optional.of(new Address(member.address(), ownAddress.port()));
         }
         try {
             return Optional.ofNullable(node.httpAddresses().get(member.name())).map(Address::parse);

@@ -2,7 +2,6 @@ package dev.rumor.broadcasts.consumers;
 
 import dev.rumor.client.ConsumerResult;
 import dev.rumor.protocol.Status.MemberStatus;
-import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.query.MemberQueries;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,40 +50,35 @@ final class EntryQuorum {
     /// The present members whose answer can still help.
     Stream<String> missing(MemberList members) {
         return members.voters().stream()
-                .filter(each -> MemberQueries.canAnswer(each) && MemberList.hasRelease07(each))
+                .filter(MemberQueries::canAnswer)
                 .map(each -> each.member().name())
                 .filter(name -> !agreeing.contains(name));
     }
 
-    /// A member of an earlier release states no hash. It counts if this node reaches it, and has caught up.
-    private long count(List<MemberStatus> voters, boolean isCaughtUp) {
+    private long count(List<MemberStatus> voters) {
         return voters.stream()
-                .filter(each -> agreeing.contains(each.member().name())
-                        || isCaughtUp
-                                && MemberQueries.canAnswer(each)
-                                && !MemberList.hasRelease07(each)
-                                && (each.isReached() || each.reachability() == Reachability.CONNECTED))
+                .filter(each -> agreeing.contains(each.member().name()))
                 .count();
     }
 
     /// Exactly half is the last resort, because a program can have begun on the other half without a majority.
-    boolean isReached(MemberList members, boolean isCaughtUp, boolean isTimeOver) {
+    boolean isReached(MemberList members, boolean isTimeOver) {
         List<MemberStatus> voters = members.voters();
-        long surplus = 2 * count(voters, isCaughtUp) - voters.size();
+        long surplus = 2 * count(voters) - voters.size();
         return surplus > 0
                 || surplus == 0
                         && !hasDifferences()
                         && (isTimeOver || missing(members).findAny().isEmpty());
     }
 
-    ConsumerResult describe(MemberList members, boolean isCaughtUp) {
+    ConsumerResult describe(MemberList members) {
         List<MemberStatus> voters = members.voters();
         return new ConsumerResult(
                 "",
                 "",
                 ConsumerResult.State.UNKNOWN,
-                "unknown: " + self + " may lack consumers, because only " + count(voters, isCaughtUp) + " of "
-                        + voters.size() + " members have confirmed its list",
+                "unknown: " + self + " may lack consumers, because only " + count(voters) + " of " + voters.size()
+                        + " members have confirmed its list",
                 Optional.empty());
     }
 }

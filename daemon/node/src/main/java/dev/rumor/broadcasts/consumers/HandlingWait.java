@@ -118,7 +118,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         long remaining = remainingMillis();
         boolean isTimeOver = hasAsked && remaining <= 0;
-        knowsAll = knowsAll || quorum.isReached(members, status.isCaughtUp(), isTimeOver);
+        knowsAll = knowsAll || quorum.isReached(members, isTimeOver);
         Set<String> hosts = hostsToAsk();
         if (isTimeOver || knowsAll && results.openHosts().isEmpty() || asksOnce && hosts.isEmpty()) {
             end();
@@ -177,7 +177,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
     private void endIfSettled() {
         if (!results.openHosts().isEmpty()) {
             return;
-        } else if (knowsAll || quorum.isReached(members, status.isCaughtUp(), false)) {
+        } else if (knowsAll || quorum.isReached(members, false)) {
             proceedAfter(0);
         } else if (quorum.hasDifferences()) {
             proceedSoon();
@@ -227,7 +227,7 @@ final class HandlingWait<T extends ProgramEntry<T>> {
         }
         List<ConsumerResult> report = new ArrayList<>(results.report(members));
         if (!knowsAll && (!asksOnce || Handling.areHandled(report))) {
-            report.addFirst(quorum.describe(members, status.isCaughtUp()));
+            report.addFirst(quorum.describe(members));
         }
         if (isStopping && !asksOnce && !Handling.areHandled(report)) {
             report.addFirst(ConsumerMessages.WAIT_CUT_SHORT);

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /// The author and the message of a write.
 ///
-/// @param label the topic of the record: `+` and a verified name, `?` and a stated name, or empty. Release 0.2
-///     forwards and ignores this topic, and it takes no memory in the map
+/// @param label the topic of the record: `+` and a verified name, `?` and a stated name, or empty. It takes no
+///     memory in the map
 public record Authorship(String label, String message) {
 
     public static final Authorship NONE = new Authorship("", "");
@@ -41,7 +41,7 @@ public record Authorship(String label, String message) {
         return label.isEmpty() ? Optional.empty() : Optional.of(new Author(label.substring(1), label.startsWith("+")));
     }
 
-    /// Empty without a message, because attributes need the cluster version 0.3.
+    /// Empty without a message, because the label names the author without any memory.
     public Attributes attributes() {
         if (message.isEmpty()) {
             return Attributes.NONE;

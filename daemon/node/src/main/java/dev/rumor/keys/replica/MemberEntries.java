@@ -147,7 +147,7 @@ public final class MemberEntries<T> implements OwnedEntries.Observer {
     @Override
     public void membersChanged(Status status, boolean isCurrent) {
         if (!claimed.isEmpty()) {
-            publish(); // the origin or the cluster version can have changed
+            publish(); // the origin can have changed
         }
     }
 

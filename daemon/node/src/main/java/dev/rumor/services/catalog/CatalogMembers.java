@@ -49,7 +49,7 @@ final class CatalogMembers {
     /// The members with another notice since the last [#refresh].
     private final Set<String> announcing = new HashSet<>();
 
-    /// @param ownTags shown even while the cluster version does not allow to publish them
+    /// @param ownTags shown even before they are published
     CatalogMembers(String self, Map<String, String> ownTags) {
         this.self = self;
         this.ownTags = ownTags;

@@ -140,10 +140,6 @@ public final class CheckRunner {
         return check.set(result, System.nanoTime());
     }
 
-    boolean isStored(String id) {
-        return !unstored.contains(running.get(id));
-    }
-
     /// The state with the latest result.
     public CheckState latest(Check stored) {
         Running check = running.get(stored.id());

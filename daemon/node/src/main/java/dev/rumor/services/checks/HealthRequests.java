@@ -2,16 +2,13 @@ package dev.rumor.services.checks;
 
 import dev.rumor.api.ChangeLog;
 import dev.rumor.api.NodeException;
-import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe;
-import dev.rumor.protocol.Status;
 import dev.rumor.protocol.health.HealthAnnouncer;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.health.HealthNotice.State;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.services.registry.NoticeItems;
 import dev.rumor.services.registry.RegistrationEditor;
 import dev.rumor.services.registry.RegistrationStore;
@@ -36,9 +33,6 @@ public final class HealthRequests {
     private final OwnHealth health;
     private final Timers timers;
 
-    /// If other members cannot receive notices, only a stored change counts.
-    private boolean canAnnounce;
-
     public HealthRequests(
             RegistrationStore store,
             TargetPolicy policy,
@@ -54,18 +48,12 @@ public final class HealthRequests {
         this.timers = timers;
     }
 
-    public void update(Status status) {
-        canAnnounce = status.members().size() < 2 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
-    }
-
     public CompletableFuture<Void> updateCheck(Rights rights, String id, CheckStatus status, String output) {
         return afterRegistration(store.stored().check(id).isPresent(), () -> {
             editor(rights, store.stored().ownerOf(id).map(Registration::id).orElse(""))
                     .verifyReport(id);
             boolean hasChanged = runner.reported(id, new CheckProbe.Result(status, RegistrationEditor.shorten(output)));
-            return hasChanged || !canAnnounce && !runner.isStored(id)
-                    ? write(draft -> runner.writeResult(id, draft))
-                    : CompletableFuture.allOf();
+            return hasChanged ? write(draft -> runner.writeResult(id, draft)) : CompletableFuture.allOf();
         });
     }
 
@@ -99,19 +87,10 @@ public final class HealthRequests {
 
     private CompletableFuture<Void> withdraw(
             Rights rights, ChangeLog log, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
-        // A request that the node can announce takes effect now, and any other with its write.
-        editor(rights, id).track(canAnnounce ? log : ChangeLog.NONE, change);
-        ChangeLog ofWrite = canAnnounce ? ChangeLog.NONE : log;
-        if (!canAnnounce && store.isSuspended(id) && request.state() != State.REMOVED) {
-            throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(ServiceMemory.MAX_RUNNING));
-        }
-        CompletableFuture<Void> answer =
-                write(draft -> new RegistrationEditor(draft, rights, policy).track(ofWrite, change));
-        if (canAnnounce) {
-            withdrawals.put(id, request);
-        } else {
-            withdrawals.forget(id);
-        }
+        // The request takes effect now, and not with its write.
+        editor(rights, id).track(log, change);
+        CompletableFuture<Void> answer = write(draft -> change.accept(new RegistrationEditor(draft, rights, policy)));
+        withdrawals.put(id, request);
         return answer;
     }
 
@@ -157,9 +136,6 @@ public final class HealthRequests {
     /// If the write fails, the [#runner] or the [#withdrawals] repeat it.
     private CompletableFuture<Void> write(Consumer<Registrations> change) {
         CompletableFuture<Boolean> written = store.write(false, change);
-        if (!canAnnounce) {
-            return written.thenRun(health::publishIfOutdated);
-        }
         CompletableFuture<Boolean> isStored = written.exceptionally(failure -> {
             if (NodeException.of(failure).code() == ErrorCode.STOPPED) {
                 throw NodeException.of(failure);

@@ -45,11 +45,6 @@ public final class Withdrawals {
         return requests.get(id);
     }
 
-    void forget(String id) {
-        requests.remove(id);
-        compare(id);
-    }
-
     /// Call this when the stored registration has changed.
     public void compare(String id) {
         Item inMap = storedItem(id);

@@ -5,8 +5,6 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
-import dev.rumor.protocol.Status;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.entries.Registration;
 import java.util.HashSet;
 import java.util.List;
@@ -19,16 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Publishes the member tags and the service files as soon as the cluster allows it.
-///
-/// Tags never raise the cluster version, so a lone node with tags can still join an older cluster. Service files
-/// raise it like a request, because they must also work on a single node.
+/// Publishes the member tags and the service files as soon as the node has the entries of its map.
 public final class ConfiguredEntries {
 
     private final RegistrationStore store;
     private final TargetPolicy policy;
     private final Map<String, String> tags;
-    private final Logger log;
     private final BackgroundWrite tagWrite;
     private final BackgroundWrite fileWrite;
 
@@ -44,18 +38,13 @@ public final class ConfiguredEntries {
 
     private Set<List<String>> stoppedScripts = Set.of();
 
-    private boolean needsWarning;
-    private boolean hasRequestedTags;
-    private boolean allowsFiles;
-    private List<String> heldBackBy = List.of();
+    private boolean hasEntries;
 
     public ConfiguredEntries(
             RegistrationStore store, TargetPolicy policy, Map<String, String> tags, Timers timers, Logger log) {
         this.store = store;
         this.policy = policy;
         this.tags = tags;
-        this.log = log;
-        needsWarning = !tags.isEmpty();
         tagWrite = new BackgroundWrite(
                 () -> store.write(false, this::putTags),
                 timers,
@@ -65,19 +54,14 @@ public final class ConfiguredEntries {
     }
 
     /// Call this only after the store has received the entries of the map.
-    public void update(Status status) {
-        boolean hasVersion = !status.clusterVersion().isBefore(ClusterVersion.V0_3);
-        heldBackBy = hasVersion ? List.of() : status.membersBefore(ClusterVersion.V0_3);
-        allowsFiles = heldBackBy.isEmpty();
-        if (hasVersion
-                && (!hasRequestedTags || !member(store.stored()).memberTags().equals(tags))) {
-            hasRequestedTags = true;
+    public void update() {
+        if (!hasEntries || !member(store.stored()).memberTags().equals(tags)) {
             tagWrite.request();
         }
-        if (allowsFiles && waitingFiles != null) {
+        hasEntries = true;
+        if (waitingFiles != null) {
             fileWrite.request();
         }
-        warnIfHeldBack();
     }
 
     private static Registration member(Registrations registrations) {
@@ -88,16 +72,6 @@ public final class ConfiguredEntries {
         Registration member = member(draft);
         if (!tags.isEmpty() || !member.memberTags().isEmpty()) {
             draft.put(new Registration(null, false, tags, member.checks()));
-        }
-    }
-
-    private void warnIfHeldBack() {
-        if (needsWarning && !heldBackBy.isEmpty()) {
-            needsWarning = false;
-            log.warn(
-                    "tags and service files wait for the cluster version {}; 'rumor status' names the members that"
-                            + " hold it back",
-                    ClusterVersion.V0_3);
         }
     }
 
@@ -121,8 +95,6 @@ public final class ConfiguredEntries {
         waitingFiles = files;
         Set<List<String>> previousScripts = scripts;
         scripts = scriptsOf(services, checks); // a removed script stops even if the disk is full
-        needsWarning |= !services.isEmpty() || !checks.isEmpty();
-        warnIfHeldBack();
         return writeFiles()
                 .exceptionally(thrown -> {
                     NodeException failure = NodeException.of(thrown);
@@ -158,7 +130,7 @@ public final class ConfiguredEntries {
 
     private CompletableFuture<Boolean> writeFiles() {
         Consumer<Registrations> files = waitingFiles;
-        if (files == null || !allowsFiles) {
+        if (files == null || !hasEntries) {
             return CompletableFuture.completedFuture(false);
         }
         return store.write(true, files).thenApply(done -> {

@@ -51,7 +51,7 @@ public final class NoticeItems {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    /// Announces draining as maintenance, which earlier releases know too. A request of a client takes precedence.
+    /// Announces draining as maintenance. A request of a client takes precedence.
     ///
     /// @param reasons by the id of the instance
     public static HealthNotice withDraining(HealthNotice notice, Map<String, String> reasons) {

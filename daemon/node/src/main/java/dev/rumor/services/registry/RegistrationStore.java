@@ -119,10 +119,6 @@ public final class RegistrationStore {
         }
     }
 
-    public boolean isSuspended(String id) {
-        return suspended.contains(id);
-    }
-
     public boolean hasSuspendedChecks() {
         return !suspended.isEmpty();
     }

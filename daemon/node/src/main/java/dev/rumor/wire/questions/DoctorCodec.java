@@ -55,7 +55,7 @@ public final class DoctorCodec {
     }
 
     /// See `DoctorQuery` in questions.proto.
-    public record Asked(List<Overdue> overdue, boolean hidesDetails, String writersHash) {}
+    public record Asked(List<Overdue> overdue, String writersHash) {}
 
     private DoctorCodec() {}
 
@@ -122,7 +122,7 @@ public final class DoctorCodec {
                     query.getOverdueList(),
                     each -> new Overdue(
                             new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo())));
-            return Optional.of(new Asked(overdue, query.getHidesDetails(), query.getWritersHash()));
+            return Optional.of(new Asked(overdue, query.getWritersHash()));
         } catch (MalformedException | IllegalArgumentException invalid) {
             return Optional.empty();
         }
