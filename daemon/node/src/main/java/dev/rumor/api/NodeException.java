@@ -12,7 +12,7 @@ public final class NodeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public static final String NOT_SYNCHRONISED =
+    private static final String NOT_SYNCHRONISED =
             "the node is not ready: it has not synchronised with its cluster yet; check its --seeds and its log,"
                     + " or start it with --first if it is the first node of a new cluster";
 

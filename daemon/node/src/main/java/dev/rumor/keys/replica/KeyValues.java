@@ -206,16 +206,18 @@ public final class KeyValues implements KeyHealth {
     /// Whether the map has been readable, even if the node has stopped since. Any thread can call this method.
     public boolean wasReadable() {
         KeyReadiness current = readiness;
-        return current.wasReadable() && current.problem().isEmpty();
+        return current.wasReadable() && !current.hasProblem();
     }
 
     /// Empty unless the map can remain unreadable for a long time. Any thread can call this method.
     public Optional<NodeException> whyNotReady() {
-        return Optional.of(readiness.problem())
-                .filter(problem -> !problem.isEmpty())
-                .map(problem -> problem.equals(NodeException.NOT_SYNCHRONISED)
-                        ? NodeException.notSynchronised(node.silentSeeds())
-                        : new NodeException(ErrorCode.NOT_READY, problem));
+        KeyReadiness current = readiness;
+        if (current.isUnsynchronised()) {
+            return Optional.of(NodeException.notSynchronised(node.silentSeeds()));
+        }
+        return current.hasProblem()
+                ? Optional.of(new NodeException(ErrorCode.NOT_READY, current.problem()))
+                : Optional.empty();
     }
 
     /// The seeds whose silence keeps this node from synchronising, and from raising the cluster version.
@@ -480,7 +482,7 @@ public final class KeyValues implements KeyHealth {
     /// After [#close]: the node continues to run, and gives its clients this reason.
     public void refuse(String reason) {
         isRefused = true;
-        readiness = new KeyReadiness(false, false, reason, false, readiness.outOfContactSince());
+        readiness = new KeyReadiness(false, false, reason, false, false, readiness.outOfContactSince());
     }
 
     /// The reason from [#refuse].

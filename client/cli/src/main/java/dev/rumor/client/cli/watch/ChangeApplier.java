@@ -12,6 +12,7 @@ import dev.rumor.client.cli.state.KeyState;
 import dev.rumor.client.cli.state.KeyStateReader;
 import dev.rumor.client.cli.watch.ChangeCommand.FailedException;
 import dev.rumor.client.cli.watch.CommandGate.Failure;
+import dev.rumor.client.cli.watch.RevertRepair.Outcome;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.time.Duration;
@@ -183,7 +184,7 @@ final class ChangeApplier {
     private static String reason(ChangeResult result) {
         return switch (result.kind()) {
             case OK -> "a file cannot be written";
-            case FAILED -> result.detail();
+            case FAILED -> result.explanation();
             case HALTED -> result.text();
         };
     }
@@ -219,7 +220,7 @@ final class ChangeApplier {
         } catch (IOException | RumorException e) {
             target.restore();
             runForReturnedKeys();
-            return ChangeResult.failed(message(e));
+            return ChangeResult.failed(message(e), Outcome.NONE);
         }
     }
 
@@ -235,14 +236,15 @@ final class ChangeApplier {
             return apply(next, mustRepair);
         }
         // A host whose program is down fails with any files, which must not prevent the repair of other hosts.
-        boolean allowsReverts = results.flatMap(all -> all.reasonToHalt(next.id(), RevertRepair.REFUSED))
+        boolean allowsReverts = results.flatMap(
+                        all -> all.reasonToHalt(next.id(), other -> other.revert() == Outcome.REFUSED))
                 .isEmpty();
         if (allowsReverts && repair.isPresent() && repair.get().hasOnlyReverts(next)) {
             return apply(next, mustRepair);
         }
         target.repair();
         runForReturnedKeys();
-        return ChangeResult.halted(reasonToHalt.get() + (allowsReverts ? applyReverts(next) : ""));
+        return ChangeResult.halted(reasonToHalt.get(), allowsReverts ? applyReverts(next) : Outcome.NONE);
     }
 
     /// A failed command may have stopped its program, so it runs again when the cause of the failure is taken back.
@@ -284,15 +286,15 @@ final class ChangeApplier {
     private ChangeResult recover(KeyState next, FailedException failure) throws IOException {
         output = failure.lastLines;
         target.restore();
-        String outcome = applyReverts(next);
-        if (outcome.isEmpty()) {
+        Outcome outcome = applyReverts(next);
+        if (outcome == Outcome.NONE) {
             runForReturnedKeys();
         }
-        return ChangeResult.failed(failure.getMessage() + outcome);
+        return ChangeResult.failed(failure.getMessage(), outcome);
     }
 
-    private String applyReverts(KeyState next) throws IOException {
-        return repair.isPresent() ? repair.get().apply(next) : "";
+    private Outcome applyReverts(KeyState next) throws IOException {
+        return repair.isPresent() ? repair.get().apply(next) : Outcome.NONE;
     }
 
     /// The program must leave a withdrawn value, also if the change that should replace this value is not applied.

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The results of a change on all hosts, for `rumor watch --halt-on-failure`.
@@ -61,17 +62,18 @@ final class HostResults implements AutoCloseable {
     /// Returns a reason if the change has failed on too many other hosts. Waits until a node answers: without their
     /// results, a bad change could reach all hosts.
     Optional<String> reasonToHalt(String change) {
-        return reasonToHalt(change, "");
+        return reasonToHalt(change, any -> true);
     }
 
-    /// Counts only the failures that end with this text.
-    Optional<String> reasonToHalt(String change, String ending) {
+    /// Counts only the failures that meet this condition.
+    Optional<String> reasonToHalt(String change, Predicate<ChangeResult> counts) {
         List<String> failed = call(RETRY_PAUSE, client -> {
             String own = resultPrefix + client.status().name();
             return client.list(resultPrefix).stream()
-                    .filter(result ->
-                            result.text().orElse("").startsWith(change + " " + ChangeResult.Kind.FAILED.prefix))
-                    .filter(result -> result.text().orElse("").endsWith(ending))
+                    .filter(value -> resultOf(change, value)
+                            .filter(ChangeResult::isFailed)
+                            .filter(counts)
+                            .isPresent())
                     .map(KeyValue::key)
                     .filter(key -> !key.equals(own))
                     .map(key -> key.substring(resultPrefix.length()))
@@ -80,6 +82,12 @@ final class HostResults implements AutoCloseable {
         return failed.size() < maxFailures
                 ? Optional.empty()
                 : Optional.of("the change has failed on " + String.join(", ", failed));
+    }
+
+    private static Optional<ChangeResult> resultOf(String change, KeyValue value) {
+        return value.text()
+                .filter(text -> text.startsWith(change + " "))
+                .flatMap(text -> ChangeResult.parse(text.substring(change.length() + 1)));
     }
 
     /// Repeats a failed write in the background, because a node with a faulty disk still delivers changes.

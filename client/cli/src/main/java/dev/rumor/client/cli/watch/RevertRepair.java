@@ -22,11 +22,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RevertRepair {
 
-    /// Ends the result of a host that has found a revert to be bad. Other hosts look for this text.
-    static final String REFUSED = "; the previous files work, so they stay";
+    enum Outcome {
+        /// The change reverts no file.
+        NONE(""),
+        APPLIED("; only the reverted files were applied"),
+        /// The revert is bad.
+        REFUSED("; the previous files work, so they stay"),
+        KEPT("; the previous files fail too, so the reverted files stay");
 
-    private static final String KEPT = "; the previous files fail too, so the reverted files stay";
-    private static final String APPLIED = "; only the reverted files were applied";
+        /// Ends the published form of a [ChangeResult], so it must not change.
+        final String suffix;
+
+        Outcome(String suffix) {
+            this.suffix = suffix;
+        }
+    }
 
     private final KeyFiles files;
     private final PastAttempts past;
@@ -56,24 +66,22 @@ final class RevertRepair {
     }
 
     /// Call this while the directory contains the last good version.
-    ///
-    /// @return the end of the result of the change; empty if the prepared state reverts no file
-    String apply(KeyState state) throws IOException {
+    Outcome apply(KeyState state) throws IOException {
         Set<String> pending = files.pendingKeys();
         Set<String> reverted = reverted(pending, state);
         if (reverted.isEmpty()) {
-            return "";
+            return Outcome.NONE;
         }
         past.failedKeys.addAll(reverted);
         if (!reverted.equals(pending) && applyAlone(reverted)) {
-            return APPLIED;
+            return Outcome.APPLIED;
         }
         if (tryPreviousFiles(writes(reverted, state))) {
-            return REFUSED;
+            return Outcome.REFUSED;
         }
         files.writeOnly(reverted);
         files.keep();
-        return KEPT;
+        return Outcome.KEPT;
     }
 
     private boolean applyAlone(Set<String> reverted) throws IOException {
